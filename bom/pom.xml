@@ -7,7 +7,7 @@
   <!-- No parent: whoever imports this gets the versions of Concord, and of nothing else. -->
   <groupId>dev.concord</groupId>
   <artifactId>concord-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
 
   <name>Concord BOM</name>
