@@ -34,6 +34,8 @@
     <module>modules/concord.web</module>
     <module>modules/concord.telemetry</module>
     <module>modules/concord.audit</module>
+    <module>modules/concord.multicast</module>
+    <module>modules/concord.console</module>
     <module>integrations/client-all</module>
     <module>integrations/spring-boot-starter</module>
     <module>interop</module>

@@ -63,6 +63,16 @@
       </dependency>
       <dependency>
         <groupId>dev.concord</groupId>
+        <artifactId>concord-multicast</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
+        <artifactId>concord-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
         <artifactId>concord-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -25,7 +25,7 @@
     <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
 
     <!-- Where linking begins: the program, what plugs into it, and where SLF4J's loggers end. -->
-    <image.modules>concord.cli,concord.raft,concord.web,concord.telemetry,concord.audit,org.slf4j.jul</image.modules>
+    <image.modules>concord.cli,concord.raft,concord.web,concord.telemetry,concord.audit,concord.multicast,concord.console,org.slf4j.jul</image.modules>
     <image.archive>${project.build.directory}/concord-${project.version}.tar.gz</image.archive>
 
     <!-- Nothing here is for others to depend on. -->
@@ -72,6 +72,14 @@
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-multicast</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-console</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.concord</groupId>

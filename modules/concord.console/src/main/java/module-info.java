@@ -1,0 +1,2 @@
+/// The web console that a server offers at /console.
+module concord.console {}

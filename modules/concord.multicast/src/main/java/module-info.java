@@ -1,0 +1,2 @@
+/// Discovery of members on a local network by signed multicast.
+module concord.multicast {}
