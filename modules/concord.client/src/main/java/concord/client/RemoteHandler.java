@@ -108,7 +108,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
         RemoteKeys keys = keys(context);
         return (CompletableFuture<R>)
                 switch (request) {
-                    case KeyRequest.Mutation<?> write ->
+                    case KeyRequest.Update<?> write ->
                             lanes.next(budget, () -> keys.write(write, budget));
                     case KeyRequest.Read(Key key) ->
                             lanes.now(budget, () -> keys.read(key, OptionalLong.empty(), budget));

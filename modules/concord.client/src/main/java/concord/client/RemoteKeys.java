@@ -57,7 +57,7 @@ record RemoteKeys(Remote remote, Supplier<String> names) {
 
     Object answer(KeyRequest<?> request) {
         return switch (request) {
-            case KeyRequest.Mutation<?> write -> write(write, remote.budget());
+            case KeyRequest.Update<?> write -> write(write, remote.budget());
             case KeyRequest.Read(Key key) -> read(key, OptionalLong.empty(), remote.budget());
             case KeyRequest.ExecuteAll(var operations) -> execute(operations);
             case KeyRequest.ReadAt(Key key, long revision) ->
@@ -123,17 +123,12 @@ record RemoteKeys(Remote remote, Supplier<String> names) {
 
     /// A write of one key is sent as a transaction of one operation, which can have an idempotency
     /// key.
-    Object write(KeyRequest.Mutation<?> write, Budget budget) {
+    Object write(KeyRequest.Update<?> write, Budget budget) {
         return switch (write) {
-            case KeyRequest.Write(var put) -> write(put, budget);
-            case KeyRequest.Remove(var delete) -> write(delete, budget);
-            case KeyRequest.Prolong(var touch) -> write(touch, budget);
+            case KeyRequest.Write<?>(var mutation) ->
+                    execute(Txn.of(mutation), budget).results().getFirst();
             case KeyRequest.Execute(Txn txn) -> execute(txn, budget);
         };
-    }
-
-    private Result write(Operation operation, Budget budget) {
-        return execute(Txn.of(operation), budget).results().getFirst();
     }
 
     private List<Result> execute(List<Operation> operations) {

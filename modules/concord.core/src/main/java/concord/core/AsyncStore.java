@@ -52,6 +52,12 @@ public interface AsyncStore {
     /// Sets how long a key lives from now on.
     CompletableFuture<Touched> touch(Touch request);
 
+    /// Executes any write of one key: a [Put], a [Delete] or a [Touch].
+    @SuppressWarnings("unchecked") // a mutation names the type of its result
+    default <R extends Mutation.Effect> CompletableFuture<R> apply(Mutation<R> mutation) {
+        return txn(Txn.of(mutation)).thenApply(result -> (R) result.results().getFirst());
+    }
+
     /// Executes a transaction.
     CompletableFuture<TxnResult> txn(Txn txn);
 }

@@ -5,7 +5,8 @@ package concord.core;
 /// @param key the key
 /// @param condition what has to hold for the removal to take effect
 /// @param returnsPrevious whether the answer carries the entry that was removed
-public record Delete(Key key, Condition condition, boolean returnsPrevious) implements Operation {
+public record Delete(Key key, Condition condition, boolean returnsPrevious)
+        implements Mutation<Deleted> {
 
     /// Removes `key`.
     public static Delete of(Key key) {

@@ -18,7 +18,7 @@ public record Put(
         Condition condition,
         Compression compression,
         boolean returnsPrevious)
-        implements Operation {
+        implements Mutation<Written> {
 
     /// @throws ConcordException.InvalidRequest when there is no value
     public Put {

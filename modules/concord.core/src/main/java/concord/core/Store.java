@@ -84,6 +84,12 @@ public interface Store {
         return touch(Touch.of(key, ttl));
     }
 
+    /// Executes any write of one key: a [Put], a [Delete] or a [Touch].
+    @SuppressWarnings("unchecked") // a mutation names the type of its result
+    default <R extends Mutation.Effect> R apply(Mutation<R> mutation) {
+        return (R) txn(Txn.of(mutation)).results().getFirst();
+    }
+
     /// The entry of `key` as of a past revision, or empty when it was absent then.
     ///
     /// @throws ConcordException.Compacted when the revision is no longer kept

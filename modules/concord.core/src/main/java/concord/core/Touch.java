@@ -8,7 +8,7 @@ import java.time.Duration;
 ///
 /// @param key the key
 /// @param ttl how long from now, in whole milliseconds
-public record Touch(Key key, Duration ttl) implements Operation {
+public record Touch(Key key, Duration ttl) implements Mutation<Touched> {
 
     /// Rounds up to whole milliseconds.
     ///

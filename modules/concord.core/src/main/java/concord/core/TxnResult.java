@@ -23,9 +23,7 @@ public record TxnResult(boolean succeeded, long revision, List<Result> results) 
     private static long bytes(Result result) {
         return switch (result) {
             case Got got -> bytes(got.entry());
-            case Written written -> bytes(written.previous());
-            case Deleted deleted -> bytes(deleted.previous());
-            case Touched _ -> 0;
+            case Mutation.Effect effect -> bytes(effect.previous());
             case Page page -> page.entries().stream().mapToLong(Txn::resultBytes).sum();
         };
     }

@@ -21,11 +21,29 @@ public final class EntryJson {
         return Txn.resultBytes(entry) + (value.isJson() ? 0 : value.length() / 3);
     }
 
-    /// Writes the fields of an entry that is kept outside the store, with when it expires.
-    ///
-    /// @param hasKey whether its key is written
-    /// @param hasValue whether its value is written
+    /// Writes the fields of an entry.
+    @FunctionalInterface
+    public interface Form {
+        /// Writes the entry's metadata, after its key and value if they are wanted.
+        void write(JsonOutput json, Entry entry, boolean hasKey, boolean hasValue);
+    }
+
+    /// The [Form] of HTTP, which reports a time to live only on request ([#ttl]).
+    public static void served(JsonOutput json, Entry entry, boolean hasKey, boolean hasValue) {
+        write(json, entry, hasKey, hasValue, Optional.empty());
+    }
+
+    /// The [Form] of the command line and of exports, with the time at which the entry expires.
     public static void kept(JsonOutput json, Entry entry, boolean hasKey, boolean hasValue) {
+        write(json, entry, hasKey, hasValue, entry.expiresAt());
+    }
+
+    private static void write(
+            JsonOutput json,
+            Entry entry,
+            boolean hasKey,
+            boolean hasValue,
+            Optional<Instant> expiry) {
         if (hasKey) {
             key(json, entry.key());
         }
@@ -35,33 +53,23 @@ public final class EntryJson {
         json.number("create_revision", entry.createRevision());
         json.number("revision", entry.modRevision());
         json.number("version", entry.version());
-        entry.expiresAt().ifPresent(end -> json.text("expires_at", end.toString()));
+        expiry.ifPresent(end -> json.text("expires_at", end.toString()));
         entry.lease().ifPresent(id -> json.number("lease", id));
     }
 
-    /// Writes the fields of an entry without its key.
+    /// Writes an entry without its key.
     public static void fields(JsonOutput json, Entry entry) {
-        value(json, entry.value());
-        record(json, entry);
+        served(json, entry, false, true);
     }
 
-    /// Writes the fields of an entry with its key.
+    /// Writes an entry with its key.
     public static void keyed(JsonOutput json, Entry entry) {
-        key(json, entry.key());
-        fields(json, entry);
+        served(json, entry, true, true);
     }
 
-    /// Writes the record data of an entry and its key, without its value.
+    /// Writes an entry without its value.
     public static void keyOnly(JsonOutput json, Entry entry) {
-        key(json, entry.key());
-        record(json, entry);
-    }
-
-    private static void record(JsonOutput json, Entry entry) {
-        json.number("create_revision", entry.createRevision());
-        json.number("revision", entry.modRevision());
-        json.number("version", entry.version());
-        entry.lease().ifPresent(id -> json.number("lease", id));
+        served(json, entry, true, false);
     }
 
     /// Writes a key.

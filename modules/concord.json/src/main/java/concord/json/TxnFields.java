@@ -3,18 +3,29 @@ package concord.json;
 import concord.core.Comparison;
 import concord.core.Condition;
 import concord.core.Delete;
+import concord.core.Deleted;
 import concord.core.Get;
+import concord.core.Got;
 import concord.core.Key;
+import concord.core.Mutation;
 import concord.core.Operation;
+import concord.core.Page;
 import concord.core.Predicate;
+import concord.core.Put;
 import concord.core.Range;
+import concord.core.Result;
 import concord.core.Touch;
+import concord.core.Touched;
 import concord.core.Txn;
+import concord.core.TxnResult;
+import concord.core.Written;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
-/// A transaction as JSON: compares, and two lists of operations.
+/// A transaction as JSON: its compares and operations are read, its results are written.
 public final class TxnFields {
 
     /// How a transaction looks, for messages.
@@ -128,5 +139,61 @@ public final class TxnFields {
 
     private static Key key(JsonFields fields) {
         return Key.of(fields.required(KEY).text());
+    }
+
+    /// The name of the field that holds an operation, and its result.
+    public static String name(Operation operation) {
+        return switch (operation) {
+            case Put _ -> "put";
+            case Delete _ -> "delete";
+            case Touch _ -> "touch";
+            case Get _ -> "get";
+            case Range _ -> "range";
+        };
+    }
+
+    /// Writes the result of a transaction, with its entries in the given form.
+    public static void write(JsonOutput json, Txn txn, TxnResult result, EntryJson.Form form) {
+        List<Operation> executed = result.succeeded() ? txn.success() : txn.failure();
+        List<Result> results = result.results();
+        json.flag("succeeded", result.succeeded());
+        json.number("revision", result.revision());
+        json.objects(
+                "responses",
+                IntStream.range(0, results.size()).boxed().toList(),
+                (response, i) ->
+                        response.object(
+                                name(executed.get(i)),
+                                it -> write(it, executed.get(i), results.get(i), form)));
+    }
+
+    private static void write(
+            JsonOutput json, Operation operation, Result result, EntryJson.Form form) {
+        switch (result) {
+            case Written written -> write(json, written, form);
+            case Touched touched -> write(json, touched, form);
+            case Deleted deleted -> {
+                json.flag("deleted", deleted.existed());
+                write(json, deleted, form);
+            }
+            case Got(var entry) when entry.isPresent() ->
+                    json.object("entry", it -> form.write(it, entry.get(), true, true));
+            case Got _ -> json.nothing("entry");
+            case Page page -> {
+                boolean keysOnly = operation instanceof Range range && range.keysOnly();
+                json.objects(
+                        "entries",
+                        page.entries(),
+                        (it, entry) -> form.write(it, entry, true, !keysOnly));
+                json.text("next_cursor", page.next().map(Ranges::cursor));
+            }
+        }
+    }
+
+    private static void write(JsonOutput json, Mutation.Effect effect, EntryJson.Form form) {
+        json.text("outcome", effect.outcome().name().toLowerCase(Locale.ROOT));
+        effect.previous()
+                .ifPresent(
+                        entry -> json.object("previous", it -> form.write(it, entry, false, true)));
     }
 }

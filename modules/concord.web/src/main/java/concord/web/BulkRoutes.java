@@ -5,7 +5,7 @@ import concord.core.Delete;
 import concord.core.Deleted;
 import concord.core.Entry;
 import concord.core.Key;
-import concord.core.Operation;
+import concord.core.Mutation;
 import concord.core.Result;
 import concord.core.Store;
 import concord.core.Touch;
@@ -73,8 +73,7 @@ final class BulkRoutes {
 
     private Answer delete(Exchange exchange) {
         JsonFields body = stores.json(exchange, "{\"keys\": […]}").only(Set.of(KEYS));
-        return execute(
-                exchange, keys(body).stream().map(key -> new Keyed(key, Delete.of(key))).toList());
+        return execute(exchange, keys(body).stream().map(Delete::of).toList());
     }
 
     private Answer get(Exchange exchange) {
@@ -109,15 +108,12 @@ final class BulkRoutes {
                         }));
     }
 
-    private record Keyed(Key key, Operation operation) {}
-
-    private List<Keyed> operations(
-            Exchange exchange, String form, Function<JsonFields, Operation> read) {
-        List<Keyed> operations = new ArrayList<>();
+    private List<Mutation<?>> operations(
+            Exchange exchange, String form, Function<JsonFields, Mutation<?>> read) {
+        List<Mutation<?>> operations = new ArrayList<>();
         JsonFields body = stores.json(exchange, form).only(Set.of(OPERATIONS));
         for (JsonSlice item : body.required(OPERATIONS).list()) {
-            JsonFields fields = item.object(form);
-            operations.add(new Keyed(key(fields), read.apply(fields)));
+            operations.add(read.apply(item.object(form)));
         }
         return operations;
     }
@@ -131,9 +127,8 @@ final class BulkRoutes {
     }
 
     /// Of a key that is there several times the last result counts.
-    private Answer execute(Exchange exchange, List<Keyed> operations) {
-        List<Result> results =
-                stores.of(exchange).bulk(operations.stream().map(Keyed::operation).toList());
+    private Answer execute(Exchange exchange, List<? extends Mutation<?>> operations) {
+        List<Result> results = stores.of(exchange).bulk(operations);
         Map<String, Result> byKey = new LinkedHashMap<>();
         for (int i = 0; i < results.size(); i++) {
             byKey.put(operations.get(i).key().toString(), results.get(i));

@@ -4,7 +4,9 @@ import concord.cli.ExitCode;
 import concord.core.Operation;
 import concord.core.Txn;
 import concord.core.TxnResult;
+import concord.json.EntryJson;
 import concord.json.JsonFields;
+import concord.json.JsonOutput;
 import concord.json.TxnFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +55,12 @@ final class TxnCommand {
         TxnResult result = call.store().txn(txn);
         List<Operation> executed = result.succeeded() ? txn.success() : txn.failure();
         if (call.answer().isJson()) {
-            call.answer().tell("", json -> TxnAnswer.write(json, executed, result));
+            call.answer()
+                    .tell(
+                            "",
+                            json ->
+                                    TxnFields.write(
+                                            JsonOutput.over(json), txn, result, EntryJson::kept));
             return ExitCode.OK;
         }
         String which =

@@ -11,12 +11,12 @@ import java.util.function.Function;
 /// Commands and replies to bytes and back. Each begins with its tag; a tag is never used again for
 /// something else.
 ///
-/// | format | since | what is new |
-/// |---|---|---|
-/// | 1 | 0.1.0 | put and delete, each with or without the previous entry |
-/// | 2 | 0.1.0 | lifetimes, conditions, touch, transactions, leases, ticks, queries, indexes |
-/// | 3 | 0.1.0 | tokens and roles |
-/// | 4 | 0.1.0 | the restore of a backup |
+/// | format | adds |
+/// |---|---|
+/// | 1 | put and delete, each with or without the previous entry |
+/// | 2 | lifetimes, conditions, touch, transactions, leases, ticks, queries, indexes |
+/// | 3 | tokens and roles |
+/// | 4 | the restore of a backup |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
@@ -39,6 +39,23 @@ public final class Codec {
 
     private Codec() {}
 
+    static int format(Command command) {
+        return switch (command) {
+            case Command.Write _,
+                    Command.Transact _,
+                    Command.Tick _,
+                    Command.DeleteWhere _,
+                    Command.CreateIndex _,
+                    Command.DropIndex _,
+                    Command.Grant _,
+                    Command.KeepAlive _,
+                    Command.Revoke _ ->
+                    2;
+            case AccessCommand _ -> 3;
+            case RestoreCommand _ -> 4;
+        };
+    }
+
     /// How many bytes [#write(ByteBuffer, Command)] writes.
     public static int length(Command command) {
         if (command instanceof Command.Write(Put put)) {
@@ -59,9 +76,7 @@ public final class Codec {
 
     private static void write(Sink sink, Command command) {
         switch (command) {
-            case Command.Write(var put) -> Operations.write(sink, put);
-            case Command.Remove(var delete) -> Operations.write(sink, delete);
-            case Command.Prolong(var touch) -> Operations.write(sink, touch);
+            case Command.Write(var mutation) -> Operations.write(sink, mutation);
             case Command.Transact(var txn) -> {
                 sink.putByte(TRANSACT);
                 Operations.write(sink, txn);
@@ -109,11 +124,6 @@ public final class Codec {
                 source,
                 tag ->
                         switch (tag) {
-                            case Operations.PUT -> new Command.Write(Operations.readPut(source));
-                            case Operations.DELETE ->
-                                    new Command.Remove(Operations.readDelete(source));
-                            case Operations.TOUCH ->
-                                    new Command.Prolong(Operations.readTouch(source));
                             case TRANSACT -> new Command.Transact(Operations.readTxn(source));
                             case TICK -> new Command.Tick(source.getLong());
                             case DELETE_WHERE -> new Command.DeleteWhere(readQuery(source));
@@ -138,7 +148,7 @@ public final class Codec {
                                     RestoreCodec.COMMIT,
                                     RestoreCodec.ABORT ->
                                     RestoreCodec.read(tag, source);
-                            default -> throw new ConcordException.Damaged("unknown command " + tag);
+                            default -> new Command.Write(Operations.readMutation(tag, source));
                         });
     }
 

@@ -2,7 +2,8 @@ package concord.core.command;
 
 import concord.core.Delete;
 import concord.core.Index;
-import concord.core.Put;
+import concord.core.Mutation;
+import concord.core.Operation;
 import concord.core.Query;
 import concord.core.Touch;
 import concord.core.Txn;
@@ -11,8 +12,6 @@ import concord.core.Txn;
 /// lists the places that a new command has to visit.
 public sealed interface Command
         permits Command.Write,
-                Command.Remove,
-                Command.Prolong,
                 Command.Transact,
                 Command.Tick,
                 Command.DeleteWhere,
@@ -28,12 +27,12 @@ public sealed interface Command
     /// or makes something does, and what removes it, ends it or lets it live does not.
     default boolean addsData() {
         return switch (this) {
-            case Write _, CreateIndex _, Grant _ -> true;
+            case Write(var mutation) -> addsData(mutation);
+            case CreateIndex _, Grant _ -> true;
             case Transact(Txn txn) ->
-                    txn.success().stream().anyMatch(Put.class::isInstance)
-                            || txn.failure().stream().anyMatch(Put.class::isInstance);
-            case Remove _, Prolong _, Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _ ->
-                    false;
+                    txn.success().stream().anyMatch(it -> addsData(it))
+                            || txn.failure().stream().anyMatch(it -> addsData(it));
+            case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _ -> false;
             // Without the first token nobody could come in to remove something.
             case AccessCommand.CreateToken token -> !token.first();
             case AccessCommand.PutRole _ -> true;
@@ -43,34 +42,18 @@ public sealed interface Command
         };
     }
 
-    /// The format that it came with ([Codec]): a member that reads only older ones cannot apply it.
-    default int format() {
-        return switch (this) {
-            case Write _,
-                    Remove _,
-                    Prolong _,
-                    Transact _,
-                    Tick _,
-                    DeleteWhere _,
-                    CreateIndex _,
-                    DropIndex _,
-                    Grant _,
-                    KeepAlive _,
-                    Revoke _ ->
-                    2;
-            case AccessCommand _ -> 3;
-            case RestoreCommand _ -> 4;
-        };
+    private static boolean addsData(Operation operation) {
+        return operation instanceof Mutation<?>
+                && !(operation instanceof Delete || operation instanceof Touch);
     }
 
-    /// Sets a key.
-    record Write(Put put) implements Command {}
+    /// The oldest format that can hold it. A member that reads only older ones cannot apply it.
+    default int format() {
+        return Codec.format(this);
+    }
 
-    /// Removes a key.
-    record Remove(Delete delete) implements Command {}
-
-    /// Sets a key's lifetime.
-    record Prolong(Touch touch) implements Command {}
+    /// Writes one key.
+    record Write(Mutation<?> mutation) implements Command {}
 
     /// Executes operations at one revision.
     record Transact(Txn txn) implements Command {}

@@ -7,6 +7,7 @@ import concord.core.Delete;
 import concord.core.Get;
 import concord.core.Key;
 import concord.core.Lifetime;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Put;
 import concord.core.Range;
@@ -22,9 +23,9 @@ import java.util.OptionalLong;
 /// Operations to bytes and back: a tag, flags for what is not usual, then what the flags announce.
 final class Operations {
 
-    static final byte PUT = 1;
-    static final byte DELETE = 2;
-    static final byte TOUCH = 3;
+    private static final byte PUT = 1;
+    private static final byte DELETE = 2;
+    private static final byte TOUCH = 3;
     private static final byte GET = 4;
     private static final byte RANGE = 5;
 
@@ -59,12 +60,19 @@ final class Operations {
     static Operation read(ByteBuffer source) {
         byte tag = source.get();
         return switch (tag) {
+            case GET -> new Get(Bytes.readKey(source));
+            case RANGE -> readRange(source);
+            default -> readMutation(tag, source);
+        };
+    }
+
+    /// A mutation has the same tag alone and in a transaction, so no other command may use it.
+    static Mutation<?> readMutation(byte tag, ByteBuffer source) {
+        return switch (tag) {
             case PUT -> readPut(source);
             case DELETE -> readDelete(source);
             case TOUCH -> readTouch(source);
-            case GET -> new Get(Bytes.readKey(source));
-            case RANGE -> readRange(source);
-            default -> throw new ConcordException.Damaged("unknown operation " + tag);
+            default -> throw new ConcordException.Damaged("unknown command " + tag);
         };
     }
 
@@ -76,7 +84,7 @@ final class Operations {
                 : -1;
     }
 
-    static void write(Sink sink, Put put) {
+    private static void write(Sink sink, Put put) {
         sink.putByte(PUT);
         boolean conditional = !(put.condition() instanceof Condition.Always);
         int flags = (put.returnsPrevious() ? PREVIOUS : 0) | (conditional ? CONDITION : 0);
@@ -98,7 +106,7 @@ final class Operations {
         Bytes.write(sink, put.value());
     }
 
-    static Put readPut(ByteBuffer source) {
+    private static Put readPut(ByteBuffer source) {
         int flags = flags(source, PREVIOUS | TTL | LEASE | CONDITION);
         Lifetime lifetime =
                 switch (flags & (TTL | LEASE)) {
@@ -113,7 +121,7 @@ final class Operations {
         return new Put(key, value, lifetime, condition, Compression.AUTO, (flags & PREVIOUS) != 0);
     }
 
-    static void write(Sink sink, Delete delete) {
+    private static void write(Sink sink, Delete delete) {
         sink.putByte(DELETE);
         boolean conditional = !(delete.condition() instanceof Condition.Always);
         sink.putByte((delete.returnsPrevious() ? PREVIOUS : 0) | (conditional ? CONDITION : 0));
@@ -123,7 +131,7 @@ final class Operations {
         Bytes.write(sink, delete.key());
     }
 
-    static Delete readDelete(ByteBuffer source) {
+    private static Delete readDelete(ByteBuffer source) {
         int flags = flags(source, PREVIOUS | CONDITION);
         Condition condition = condition(source, flags);
         return new Delete(Bytes.readKey(source), condition, (flags & PREVIOUS) != 0);
@@ -133,13 +141,13 @@ final class Operations {
         return (flags & CONDITION) != 0 ? Bytes.readCondition(source) : Condition.ALWAYS;
     }
 
-    static void write(Sink sink, Touch touch) {
+    private static void write(Sink sink, Touch touch) {
         sink.putByte(TOUCH);
         sink.putLong(touch.ttl().toMillis());
         Bytes.write(sink, touch.key());
     }
 
-    static Touch readTouch(ByteBuffer source) {
+    private static Touch readTouch(ByteBuffer source) {
         Duration ttl = Duration.ofMillis(source.getLong());
         return new Touch(Bytes.readKey(source), ttl);
     }

@@ -1,24 +1,16 @@
 package concord.core.command;
 
 import concord.core.ConcordException;
-import concord.core.Deleted;
 import concord.core.Lease;
-import concord.core.Touched;
+import concord.core.Mutation;
 import concord.core.TxnResult;
-import concord.core.Written;
 import concord.core.auth.Token;
 
 /// The answer of the machine to a [Command], in the same order.
 public sealed interface Reply {
 
     /// To a [Command.Write].
-    record ToWrite(Written written) implements Reply {}
-
-    /// To a [Command.Remove].
-    record ToRemove(Deleted deleted) implements Reply {}
-
-    /// To a [Command.Prolong].
-    record ToProlong(Touched touched) implements Reply {}
+    record ToWrite(Mutation.Effect effect) implements Reply {}
 
     /// To a [Command.Transact].
     record ToTransact(TxnResult result) implements Reply {}

@@ -5,6 +5,7 @@ import concord.core.Deleted;
 import concord.core.Got;
 import concord.core.Lease;
 import concord.core.Lifetime;
+import concord.core.Mutation;
 import concord.core.Outcome;
 import concord.core.Page;
 import concord.core.Result;
@@ -34,9 +35,7 @@ final class Results {
 
     static void write(Sink sink, Reply reply) {
         switch (reply) {
-            case Reply.ToWrite(Written written) -> write(sink, written);
-            case Reply.ToRemove(Deleted deleted) -> write(sink, deleted);
-            case Reply.ToProlong(Touched touched) -> write(sink, touched);
+            case Reply.ToWrite(var effect) -> write(sink, effect);
             case Reply.ToTransact(TxnResult result) -> {
                 sink.putByte(TRANSACTED);
                 Bytes.write(sink, result.succeeded());
@@ -72,9 +71,6 @@ final class Results {
 
     static Reply readReply(byte tag, ByteBuffer source) {
         return switch (tag) {
-            case WRITTEN -> new Reply.ToWrite(readWritten(source));
-            case DELETED -> new Reply.ToRemove(readDeleted(source));
-            case TOUCHED -> new Reply.ToProlong(readTouched(source));
             case TRANSACTED ->
                     new Reply.ToTransact(
                             new TxnResult(
@@ -91,7 +87,7 @@ final class Results {
             case REFUSED ->
                     new Reply.Refused(
                             Bytes.readConstant(source, Reply.Reason.class), Bytes.readText(source));
-            default -> throw new ConcordException.Damaged("unknown reply " + tag);
+            default -> new Reply.ToWrite(readEffect(tag, source));
         };
     }
 
@@ -134,16 +130,22 @@ final class Results {
     private static Result read(ByteBuffer source) {
         byte tag = source.get();
         return switch (tag) {
-            case WRITTEN -> readWritten(source);
-            case DELETED -> readDeleted(source);
-            case TOUCHED -> readTouched(source);
             case GOT -> new Got(Bytes.readOptional(source, Bytes::readEntry));
             case PAGE ->
                     new Page(
                             Bytes.readList(source, Bytes::readEntry),
                             Bytes.readOptional(source, Bytes::readKey),
                             source.getLong());
-            default -> throw new ConcordException.Damaged("unknown result " + tag);
+            default -> readEffect(tag, source);
+        };
+    }
+
+    private static Mutation.Effect readEffect(byte tag, ByteBuffer source) {
+        return switch (tag) {
+            case WRITTEN -> readWritten(source);
+            case DELETED -> readDeleted(source);
+            case TOUCHED -> readTouched(source);
+            default -> throw new ConcordException.Damaged("unknown reply " + tag);
         };
     }
 

@@ -5,6 +5,7 @@ import concord.core.Delete;
 import concord.core.Deleted;
 import concord.core.Entry;
 import concord.core.Key;
+import concord.core.Mutation;
 import concord.core.Put;
 import concord.core.Touch;
 import concord.core.Touched;
@@ -21,8 +22,13 @@ import java.util.concurrent.CompletableFuture;
 record AsyncStoreFace(Handler handler, Context context) implements AsyncStore {
 
     @Override
+    public <R extends Mutation.Effect> CompletableFuture<R> apply(Mutation<R> mutation) {
+        return handler.begin(new KeyRequest.Write<>(mutation), context);
+    }
+
+    @Override
     public CompletableFuture<Written> put(Put request) {
-        return handler.begin(new KeyRequest.Write(request), context);
+        return apply(request);
     }
 
     @Override
@@ -32,12 +38,12 @@ record AsyncStoreFace(Handler handler, Context context) implements AsyncStore {
 
     @Override
     public CompletableFuture<Deleted> delete(Delete request) {
-        return handler.begin(new KeyRequest.Remove(request), context);
+        return apply(request);
     }
 
     @Override
     public CompletableFuture<Touched> touch(Touch request) {
-        return handler.begin(new KeyRequest.Prolong(request), context);
+        return apply(request);
     }
 
     @Override

@@ -9,6 +9,7 @@ import concord.core.Entry;
 import concord.core.Indexes;
 import concord.core.Key;
 import concord.core.Leases;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Page;
 import concord.core.Plan;
@@ -50,18 +51,23 @@ public record StoreFace(Handler handler, Context context) implements Store {
     }
 
     @Override
+    public <R extends Mutation.Effect> R apply(Mutation<R> mutation) {
+        return ask(new KeyRequest.Write<>(mutation));
+    }
+
+    @Override
     public Written put(Put request) {
-        return ask(new KeyRequest.Write(request));
+        return apply(request);
     }
 
     @Override
     public Deleted delete(Delete request) {
-        return ask(new KeyRequest.Remove(request));
+        return apply(request);
     }
 
     @Override
     public Touched touch(Touch request) {
-        return ask(new KeyRequest.Prolong(request));
+        return apply(request);
     }
 
     @Override

@@ -12,6 +12,7 @@ import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Key;
 import concord.core.Lifetime;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Put;
 import concord.core.Range;
@@ -22,6 +23,7 @@ import concord.core.request.AccessRequest;
 import concord.core.request.AuditRequest;
 import concord.core.request.BackupRequest;
 import concord.core.request.Context;
+import concord.core.request.Futures;
 import concord.core.request.Handler;
 import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
@@ -34,7 +36,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /// Holds each request against the grants of its caller before anything else happens, with all the
@@ -54,10 +55,9 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     /// What a request needs. One that is not here does not compile.
     private void check(Request<?> request, Context context) {
         switch (request) {
-            case KeyRequest.Write(Put put) -> check(List.of(put), context);
+            case KeyRequest.Write<?>(var mutation) -> check(List.of(mutation), context);
             case KeyRequest.Read(Key key) -> caller.require(READ, key);
-            case KeyRequest.Remove(Delete delete) -> check(List.of(delete), context);
-            case KeyRequest.Prolong(Touch touch) -> check(List.of(touch), context);
+
             case KeyRequest.Execute(Txn txn) -> check(txn, context);
             case KeyRequest.ExecuteAll(List<Operation> operations) -> {
                 caller.requireValid();
@@ -150,7 +150,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         try {
             return readable(request, next.handle(own(request), context));
         } catch (ConcordException.ConditionFailed e) {
-            throw isPut(request) ? quieted(e) : e;
+            throw writesKeys(request) ? redacted(e) : e;
         }
     }
 
@@ -188,7 +188,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     public <R> CompletableFuture<R> begin(Request.Pipelined<R> request, Context context) {
         check(request, context);
         CompletableFuture<R> answer = next.begin(pipelined(own(request)), context);
-        return isPut(request) ? answer.exceptionallyCompose(this::failed) : answer;
+        return writesKeys(request) ? answer.exceptionallyCompose(this::failed) : answer;
     }
 
     private static <R> Request.Pipelined<R> pipelined(Request<R> request) {
@@ -196,13 +196,10 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     }
 
     private <R> CompletableFuture<R> failed(Throwable thrown) {
-        Throwable cause =
-                thrown instanceof CompletionException && thrown.getCause() != null
-                        ? thrown.getCause()
-                        : thrown;
+        Throwable cause = Futures.cause(thrown);
         return CompletableFuture.failedFuture(
                 cause instanceof ConcordException.ConditionFailed refused
-                        ? quieted(refused)
+                        ? redacted(refused)
                         : cause);
     }
 
@@ -220,15 +217,9 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
 
     private void checkKeys(Operation operation) {
         switch (operation) {
-            case Put put -> {
-                caller.require(WRITE, put.key());
-                checkRead(put.key(), put.condition(), put.returnsPrevious());
-            }
-            case Delete delete -> {
-                caller.require(DELETE, delete.key());
-                checkRead(delete.key(), delete.condition(), delete.returnsPrevious());
-            }
-            case Touch touch -> caller.require(WRITE, touch.key());
+            case Put put -> checkKey(WRITE, put);
+            case Delete delete -> checkKey(DELETE, delete);
+            case Touch touch -> checkKey(WRITE, touch);
             case Get get -> caller.require(READ, get.key());
             case Range range -> caller.require(READ, range);
         }
@@ -240,9 +231,10 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
                 : NO_LEASE;
     }
 
-    private void checkRead(Key key, Condition condition, boolean returnsPrevious) {
-        if (returnsPrevious || !condition.equals(Condition.ALWAYS)) {
-            caller.require(READ, key);
+    private void checkKey(Permission permission, Mutation<?> mutation) {
+        caller.require(permission, mutation.key());
+        if (mutation.returnsPrevious() || !mutation.condition().equals(Condition.ALWAYS)) {
+            caller.require(READ, mutation.key());
         }
     }
 
@@ -304,15 +296,13 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         return HexFormat.of().formatHex(Sha256.of(key.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static boolean isPut(Request<?> request) {
-        return request instanceof KeyRequest.Write
-                || request instanceof KeyRequest.ExecuteAll
-                || request instanceof KeyRequest.Execute;
+    private static boolean writesKeys(Request<?> request) {
+        return request instanceof KeyRequest.Update || request instanceof KeyRequest.ExecuteAll;
     }
 
     /// When a unique index forbids a write, the message names another key, which is nothing for a
     /// caller that may not read all keys.
-    private ConcordException quieted(ConcordException.ConditionFailed e) {
+    private ConcordException redacted(ConcordException.ConditionFailed e) {
         return caller.mayEverywhere(READ)
                 ? e
                 : new ConcordException.ConditionFailed(

@@ -8,6 +8,7 @@ import concord.core.Got;
 import concord.core.Index;
 import concord.core.Key;
 import concord.core.Lifetime;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Outcome;
 import concord.core.Put;
@@ -80,27 +81,7 @@ final class Interpreter {
 
     Reply apply(Command command) {
         return switch (command) {
-            case Command.Write(Put put) -> {
-                Reply.Refused missing = missingLease(put);
-                if (missing != null) {
-                    yield missing;
-                }
-                expireIfDue(put.key());
-                Written written = put(put);
-                yield committed(new Reply.ToWrite(written));
-            }
-            case Command.Remove(Delete delete) -> {
-                expireIfDue(delete.key());
-                Deleted deleted = delete(delete);
-                writer.commit();
-                yield new Reply.ToRemove(deleted);
-            }
-            case Command.Prolong(Touch touch) -> {
-                expireIfDue(touch.key());
-                Touched touched = touch(touch);
-                writer.commit();
-                yield new Reply.ToProlong(touched);
-            }
+            case Command.Write(var mutation) -> write(mutation);
             case Command.Transact(Txn txn) -> once(txn, command);
             case Command.Tick(long compactTo) -> {
                 state.history.compact(compactTo);
@@ -147,6 +128,28 @@ final class Interpreter {
             }
             case AccessCommand about -> access.apply(about);
             case RestoreCommand about -> restore.apply(about);
+        };
+    }
+
+    private Reply write(Mutation<?> mutation) {
+        Reply.Refused missing = missingLease(mutation);
+        if (missing != null) {
+            return missing;
+        }
+        expireIfDue(mutation.key());
+        Reply reply = new Reply.ToWrite(mutate(mutation));
+        if (mutation instanceof Touch) {
+            writer.commit(); // the value stays, so unique indexes need no check
+            return reply;
+        }
+        return committed(reply);
+    }
+
+    private Mutation.Effect mutate(Mutation<?> mutation) {
+        return switch (mutation) {
+            case Put put -> put(put);
+            case Delete delete -> delete(delete);
+            case Touch touch -> touch(touch);
         };
     }
 
@@ -306,27 +309,16 @@ final class Interpreter {
     }
 
     private static @Nullable Key writtenKey(Operation operation) {
-        return switch (operation) {
-            case Put put -> put.key();
-            case Delete delete -> delete.key();
-            case Touch touch -> touch.key();
-            case Get _, Range _ -> null;
-        };
+        return operation instanceof Mutation<?> mutation ? mutation.key() : null;
     }
 
     private Result execute(Operation operation, ResponseBudget room) {
         return switch (operation) {
-            case Put put -> {
-                Written written = put(put);
-                room.take(written.previous());
-                yield written;
+            case Mutation<?> mutation -> {
+                Mutation.Effect effect = mutate(mutation);
+                room.take(effect.previous());
+                yield effect;
             }
-            case Delete delete -> {
-                Deleted deleted = delete(delete);
-                room.take(deleted.previous());
-                yield deleted;
-            }
-            case Touch touch -> touch(touch);
             case Get(Key key) -> {
                 Version alive = alive(state.entries.get(key));
                 Got got = new Got(alive == null ? Optional.empty() : entry(alive, key));

@@ -3,11 +3,10 @@ package concord.core.observe;
 import concord.core.Deleted;
 import concord.core.ErrorCode;
 import concord.core.Lease;
+import concord.core.Mutation;
 import concord.core.Outcome;
 import concord.core.Restored;
-import concord.core.Touched;
 import concord.core.TxnResult;
-import concord.core.Written;
 import concord.core.auth.IssuedToken;
 import concord.core.request.Changed;
 import concord.core.request.KeyRequest;
@@ -25,7 +24,7 @@ import java.util.function.Supplier;
 /// A running operation and its observers.
 final class ObservedOperation {
 
-    private static final Observation[] NOBODY = {};
+    private static final Observation[] NO_MORE = {};
 
     private final OperationKind kind;
     private final long start = System.nanoTime();
@@ -37,7 +36,7 @@ final class ObservedOperation {
     /// Mostly one, so that there is no list.
     private Observation first = Observation.NONE;
 
-    private Observation[] more = NOBODY;
+    private Observation[] more = NO_MORE;
 
     ObservedOperation(OperationCall call) {
         this.kind = call.kind();
@@ -79,15 +78,10 @@ final class ObservedOperation {
     /// It has an answer, which may be that it took no effect.
     void answered(Object answer) {
         switch (answer) {
-            case Written written -> end(failure(written.outcome()), written.revision());
-            case Touched touched -> end(failure(touched.outcome()), touched.revision());
-            case Deleted deleted ->
-                    // To delete what is not there is no failure.
-                    end(
-                            deleted.outcome() == Outcome.CONDITION_FAILED
-                                    ? Optional.of(ErrorCode.CONDITION_FAILED)
-                                    : Optional.empty(),
-                            deleted.revision());
+            // Deleting an absent key succeeds.
+            case Deleted deleted when deleted.outcome() == Outcome.NOT_FOUND ->
+                    end(Optional.empty(), deleted.revision());
+            case Mutation.Effect effect -> end(failure(effect.outcome()), effect.revision());
             case TxnResult result when kind != OperationKind.KV_TXN ->
                     answered(result.results().getFirst());
             case TxnResult result -> end(Optional.empty(), result.revision());
@@ -109,14 +103,9 @@ final class ObservedOperation {
     private static long revision(List<?> results) {
         long newest = 0;
         for (Object result : results) {
-            long revision =
-                    switch (result) {
-                        case Written written -> written.revision();
-                        case Deleted deleted -> deleted.revision();
-                        case Touched touched -> touched.revision();
-                        default -> 0; // a read
-                    };
-            newest = Math.max(newest, revision);
+            if (result instanceof Mutation.Effect effect) {
+                newest = Math.max(newest, effect.revision());
+            }
         }
         return newest;
     }

@@ -6,6 +6,7 @@ import concord.core.Entry;
 import concord.core.ErrorCode;
 import concord.core.Key;
 import concord.core.request.Context;
+import concord.core.request.Futures;
 import concord.core.request.Handler;
 import concord.core.request.KeyRequest;
 import concord.core.request.Request;
@@ -136,7 +137,7 @@ public record ObservingHandler(
                         if (thrown == null) {
                             operations.passed(wanting, kind, level, Optional.empty());
                         } else {
-                            failed(wanting, kind, level, request, Operations.cause(thrown));
+                            failed(wanting, kind, level, request, Futures.cause(thrown));
                         }
                     });
         }

@@ -3,6 +3,7 @@ package concord.core.observe;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.ErrorCode;
+import concord.core.request.Futures;
 import concord.core.spi.Arrival;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationCall;
@@ -13,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +130,7 @@ public final class Operations {
                         seen.answered(value);
                         told.complete(value);
                     } else {
-                        Throwable cause = cause(thrown);
+                        Throwable cause = Futures.cause(thrown);
                         seen.failed(code(cause));
                         told.completeExceptionally(cause);
                     }
@@ -182,10 +182,5 @@ public final class Operations {
 
     static ErrorCode code(Throwable e) {
         return e instanceof ConcordException failure ? failure.code() : ErrorCode.INTERNAL;
-    }
-
-    static Throwable cause(Throwable thrown) {
-        Throwable cause = thrown.getCause();
-        return thrown instanceof CompletionException && cause != null ? cause : thrown;
     }
 }

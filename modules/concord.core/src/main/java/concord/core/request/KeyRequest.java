@@ -1,24 +1,18 @@
 package concord.core.request;
 
-import concord.core.Delete;
-import concord.core.Deleted;
 import concord.core.Entry;
-import concord.core.Get;
 import concord.core.Key;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Page;
 import concord.core.Plan;
-import concord.core.Put;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Result;
-import concord.core.Touch;
-import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Watch;
 import concord.core.Watcher;
-import concord.core.Written;
 import concord.core.query.KeyFilter;
 import concord.core.spi.OperationKind;
 import concord.core.spi.Subject;
@@ -31,18 +25,18 @@ import java.util.stream.Stream;
 public sealed interface KeyRequest<R> extends Request<R> {
 
     /// A write that is one entry of the log.
-    sealed interface Mutation<R> extends KeyRequest<R>, Pipelined<R> {}
+    sealed interface Update<R> extends KeyRequest<R>, Pipelined<R> {}
 
-    /// Sets a key.
-    record Write(Put put) implements Mutation<Written> {
+    /// Writes one key.
+    record Write<R extends Mutation.Effect>(Mutation<R> mutation) implements Update<R> {
         @Override
         public OperationKind kind() {
-            return OperationKind.KV_PUT;
+            return OperationKind.of(mutation);
         }
 
         @Override
         public Subject subject() {
-            return Subject.of(put.key());
+            return Subject.of(mutation.key());
         }
     }
 
@@ -59,50 +53,19 @@ public sealed interface KeyRequest<R> extends Request<R> {
         }
     }
 
-    /// Deletes a key.
-    record Remove(Delete delete) implements Mutation<Deleted> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_DELETE;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(delete.key());
-        }
-    }
-
-    /// Changes the time to live of a key.
-    record Prolong(Touch touch) implements Mutation<Touched> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_TOUCH;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(touch.key());
-        }
-    }
-
-    /// Carries out a transaction.
-    record Execute(Txn txn) implements Mutation<TxnResult> {
+    /// Executes a transaction.
+    record Execute(Txn txn) implements Update<TxnResult> {
 
         /// A write of one key is called what it is: clients of servers send it as a transaction, so
         /// that they can send it again.
         @Override
         public OperationKind kind() {
-            if (!txn.compares().isEmpty()
-                    || txn.success().size() != 1
-                    || !txn.failure().isEmpty()) {
-                return OperationKind.KV_TXN;
-            }
-            return switch (txn.success().getFirst()) {
-                case Put _ -> OperationKind.KV_PUT;
-                case Delete _ -> OperationKind.KV_DELETE;
-                case Touch _ -> OperationKind.KV_TOUCH;
-                case Get _, Range _ -> OperationKind.KV_TXN;
-            };
+            return txn.compares().isEmpty()
+                            && txn.failure().isEmpty()
+                            && txn.success().size() == 1
+                            && txn.success().getFirst() instanceof Mutation<?> only
+                    ? OperationKind.of(only)
+                    : OperationKind.KV_TXN;
         }
 
         @Override

@@ -30,7 +30,7 @@ public sealed interface Request<R>
     }
 
     /// One whose caller need not wait for the answer.
-    sealed interface Pipelined<R> extends Request<R> permits KeyRequest.Mutation, KeyRequest.Read {}
+    sealed interface Pipelined<R> extends Request<R> permits KeyRequest.Update, KeyRequest.Read {}
 
     /// One whose answer is read as it comes, and ends when the last entry is read.
     sealed interface Streamed extends Request<Stream<Entry>>

@@ -5,6 +5,11 @@ import static concord.core.spi.OperationKind.Nature.AUTH;
 import static concord.core.spi.OperationKind.Nature.READ;
 import static concord.core.spi.OperationKind.Nature.WRITE;
 
+import concord.core.Delete;
+import concord.core.Mutation;
+import concord.core.Put;
+import concord.core.Touch;
+
 /// What can be asked of a member. The same on every way in.
 public enum OperationKind {
     /// One key is set.
@@ -118,6 +123,15 @@ public enum OperationKind {
     OperationKind(String text, Nature nature) {
         this.text = text;
         this.nature = nature;
+    }
+
+    /// The kind of a write of one key.
+    public static OperationKind of(Mutation<?> mutation) {
+        return switch (mutation) {
+            case Put _ -> KV_PUT;
+            case Delete _ -> KV_DELETE;
+            case Touch _ -> KV_TOUCH;
+        };
     }
 
     /// What an operation does.

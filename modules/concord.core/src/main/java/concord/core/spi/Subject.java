@@ -1,12 +1,10 @@
 package concord.core.spi;
 
-import concord.core.Delete;
 import concord.core.Get;
 import concord.core.Key;
+import concord.core.Mutation;
 import concord.core.Operation;
-import concord.core.Put;
 import concord.core.Range;
-import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.auth.Secrets;
 import java.util.Collection;
@@ -65,9 +63,7 @@ public record Subject(Optional<Key> key, int keys, Optional<String> name) {
 
     private static Stream<Key> key(Operation operation) {
         return switch (operation) {
-            case Put put -> Stream.of(put.key());
-            case Delete delete -> Stream.of(delete.key());
-            case Touch touch -> Stream.of(touch.key());
+            case Mutation<?> mutation -> Stream.of(mutation.key());
             case Get get -> Stream.of(get.key());
             case Range range -> range.from().stream();
         };

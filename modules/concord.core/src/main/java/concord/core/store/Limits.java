@@ -2,13 +2,10 @@ package concord.core.store;
 
 import concord.core.ConcordException;
 import concord.core.Condition;
-import concord.core.Delete;
-import concord.core.Get;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Put;
-import concord.core.Range;
 import concord.core.Settings;
-import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.Value;
 import concord.core.spi.Engine;
@@ -53,15 +50,11 @@ public record Limits(long own, LongSupplier common, int batchMax) {
     }
 
     void check(Operation operation) {
-        switch (operation) {
-            case Put put -> {
-                check(put.value());
-                check(put.condition());
-            }
-            case Delete delete -> check(delete.condition());
-            case Touch _, Get _, Range _ -> {
-                // these check themselves
-            }
+        if (operation instanceof Put put) {
+            check(put.value());
+        }
+        if (operation instanceof Mutation<?> mutation) {
+            check(mutation.condition());
         }
     }
 

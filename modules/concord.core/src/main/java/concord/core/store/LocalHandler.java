@@ -47,7 +47,7 @@ public final class LocalHandler implements Handler {
 
     /// @param machine is looked at
     /// @param calls go through the engine
-    /// @param hub wakes those who watch
+    /// @param watches wakes those who watch
     /// @param compressor makes values smaller
     /// @param settings those of the member
     /// @param backups its backups
@@ -56,7 +56,7 @@ public final class LocalHandler implements Handler {
     public LocalHandler(
             StoreMachine machine,
             Calls calls,
-            WatchDispatcher hub,
+            WatchDispatcher watches,
             Compressor compressor,
             Settings settings,
             Backups backups,
@@ -64,7 +64,7 @@ public final class LocalHandler implements Handler {
             Supplier<Status> status) {
         this.machine = machine;
         this.calls = calls;
-        this.keys = new LocalKeys(machine, calls, hub, compressor, settings);
+        this.keys = new LocalKeys(machine, calls, watches, compressor, settings);
         this.tokens = new LocalTokens(calls, machine, this::now);
         this.backups = backups;
         this.trail = trail;

@@ -5,6 +5,7 @@ import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Operation;
+import concord.core.Put;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Result;
@@ -38,26 +39,26 @@ final class LocalKeys {
 
     private final StoreMachine machine;
     private final Calls calls;
-    private final WatchDispatcher hub;
+    private final WatchDispatcher watches;
     private final Compressor compressor;
     private final boolean waitsForRoom;
 
     LocalKeys(
             StoreMachine machine,
             Calls calls,
-            WatchDispatcher hub,
+            WatchDispatcher watches,
             Compressor compressor,
             Settings settings) {
         this.machine = machine;
         this.calls = calls;
-        this.hub = hub;
+        this.watches = watches;
         this.compressor = compressor;
         this.waitsForRoom = settings.get(Settings.WHEN_FULL) == Settings.WhenFull.WAIT;
     }
 
     Object answer(KeyRequest<?> request, Context context) {
         return switch (request) {
-            case KeyRequest.Mutation<?> write ->
+            case KeyRequest.Update<?> write ->
                     calls.write(command(write), LocalKeys::answer, context.timeout());
             case KeyRequest.Read(Key key) -> read(key, context);
             case KeyRequest.ExecuteAll(List<Operation> operations) -> execute(operations, context);
@@ -83,18 +84,14 @@ final class LocalKeys {
     }
 
     /// The command of a write, within the limits.
-    private Command command(KeyRequest.Mutation<?> write) {
+    private Command command(KeyRequest.Update<?> write) {
         Limits limits = calls.limits();
         return switch (write) {
-            case KeyRequest.Write(var put) -> {
-                limits.check(put);
-                yield new Command.Write(compressor.compressed(put));
+            case KeyRequest.Write<?>(var mutation) -> {
+                limits.check(mutation);
+                yield new Command.Write(
+                        mutation instanceof Put put ? compressor.compressed(put) : mutation);
             }
-            case KeyRequest.Remove(var delete) -> {
-                limits.check(delete);
-                yield new Command.Remove(delete);
-            }
-            case KeyRequest.Prolong(var touch) -> new Command.Prolong(touch);
             case KeyRequest.Execute(var txn) -> {
                 limits.check(txn);
                 yield new Command.Transact(compressor.compressed(txn));
@@ -105,9 +102,7 @@ final class LocalKeys {
     /// What the caller of a write of one command gets.
     private static Object answer(Reply reply) {
         return switch (reply) {
-            case Reply.ToWrite(var written) -> written;
-            case Reply.ToRemove(var deleted) -> deleted;
-            case Reply.ToProlong(var touched) -> touched;
+            case Reply.ToWrite(var effect) -> effect;
             case Reply.ToTransact(var result) -> result;
             default -> throw new IllegalStateException("a write was answered " + reply);
         };
@@ -116,7 +111,7 @@ final class LocalKeys {
     /// Begins a write, or a read of one key. A write waits for room or is refused at once.
     CompletableFuture<?> begin(Request.Pipelined<?> request, Context context) {
         return switch (request) {
-            case KeyRequest.Mutation<?> write ->
+            case KeyRequest.Update<?> write ->
                     calls.propose(
                             command(write),
                             LocalKeys::answer,
@@ -193,7 +188,7 @@ final class LocalKeys {
         calls.awaitBarrier(context);
         watch.from().ifPresent(from -> requireNear(from, context));
         calls.engine().requireMemory();
-        return hub.watch(watch);
+        return watches.watch(watch);
     }
 
     /// A caller that goes on behind what it has read asks for the next revision at most. One that

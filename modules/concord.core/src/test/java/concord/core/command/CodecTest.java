@@ -41,17 +41,16 @@ class CodecTest {
                 new Command.Write(Put.of("k", Value.raw(new byte[0])).returningPrevious()),
                 new Command.Write(Put.of(LONGEST, LARGE)),
                 new Command.Write(Put.of(Key.of(new byte[] {(byte) 0xff}), Value.json("{}"))),
-                new Command.Remove(Delete.of("k")),
-                new Command.Remove(Delete.of(LONGEST).returningPrevious()));
+                new Command.Write(Delete.of("k")),
+                new Command.Write(Delete.of(LONGEST).returningPrevious()));
     }
 
     static Stream<Reply> replies() {
         return Stream.of(
                 new Reply.ToWrite(new Written(Outcome.DONE, 1, Optional.empty())),
                 new Reply.ToWrite(new Written(Outcome.DONE, Long.MAX_VALUE, Optional.of(EXTREME))),
-                new Reply.ToRemove(new Deleted(Outcome.NOT_FOUND, 0, Optional.empty())),
-                new Reply.ToRemove(
-                        new Deleted(Outcome.DONE, Long.MAX_VALUE, Optional.of(EXTREME))));
+                new Reply.ToWrite(new Deleted(Outcome.NOT_FOUND, 0, Optional.empty())),
+                new Reply.ToWrite(new Deleted(Outcome.DONE, Long.MAX_VALUE, Optional.of(EXTREME))));
     }
 
     @ParameterizedTest

@@ -27,8 +27,8 @@ class CommandTest {
 
     static List<Command> makingRoom() {
         return List.of(
-                new Command.Remove(DELETE),
-                new Command.Prolong(Touch.of(KEY, Duration.ofSeconds(1))),
+                new Command.Write(DELETE),
+                new Command.Write(Touch.of(KEY, Duration.ofSeconds(1))),
                 new Command.Transact(Txn.of(DELETE, Get.of(KEY))),
                 new Command.DeleteWhere(Query.withPrefix("a")),
                 new Command.Tick(7),

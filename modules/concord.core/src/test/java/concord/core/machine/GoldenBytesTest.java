@@ -223,8 +223,8 @@ class GoldenBytesTest {
                                                 3))));
         commands.put(
                 "delete-when",
-                new Command.Remove(Delete.of("ttl").when(Condition.value(Value.of(2)))));
-        commands.put("touch", new Command.Prolong(Touch.of("ttl", Duration.ofHours(1))));
+                new Command.Write(Delete.of("ttl").when(Condition.value(Value.of(2)))));
+        commands.put("touch", new Command.Write(Touch.of("ttl", Duration.ofHours(1))));
         commands.put("keep-alive", new Command.KeepAlive(lease));
         commands.put("revoke", new Command.Revoke(99));
         commands.put(
@@ -312,10 +312,10 @@ class GoldenBytesTest {
                                 .returningPrevious()));
         commands.put("put-empty", new Command.Write(Put.of("empty", Value.raw(new byte[0]))));
         commands.put("put-null", new Command.Write(Put.of("null", Value.json("null"))));
-        commands.put("delete", new Command.Remove(Delete.of("empty")));
+        commands.put("delete", new Command.Write(Delete.of("empty")));
         commands.put(
                 "delete-returning-previous",
-                new Command.Remove(Delete.of("absent").returningPrevious()));
+                new Command.Write(Delete.of("absent").returningPrevious()));
         return commands;
     }
 
@@ -330,8 +330,8 @@ class GoldenBytesTest {
                 new Reply.ToWrite(new Written(Outcome.DONE, 9, Optional.of(ENTRY))));
         replies.put(
                 "deleted-nothing",
-                new Reply.ToRemove(new Deleted(Outcome.NOT_FOUND, 9, Optional.empty())));
-        replies.put("touched", new Reply.ToProlong(new Touched(Outcome.DONE, 11)));
+                new Reply.ToWrite(new Deleted(Outcome.NOT_FOUND, 9, Optional.empty())));
+        replies.put("touched", new Reply.ToWrite(new Touched(Outcome.DONE, 11)));
         replies.put("counted", new Reply.Counted(2, 3));
         replies.put("done", new Reply.Done(12));
         replies.put(
@@ -355,7 +355,7 @@ class GoldenBytesTest {
                                         new Got(Optional.of(ENTRY)),
                                         new Page(List.of(ENTRY), Optional.of(ENTRY.key()), 12)))));
         replies.put(
-                "deleted", new Reply.ToRemove(new Deleted(Outcome.DONE, 10, Optional.of(ENTRY))));
+                "deleted", new Reply.ToWrite(new Deleted(Outcome.DONE, 10, Optional.of(ENTRY))));
         return replies;
     }
 

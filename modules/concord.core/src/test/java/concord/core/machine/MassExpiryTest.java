@@ -90,8 +90,8 @@ class MassExpiryTest {
     @Test
     void aWriteFindsThemAbsent() {
         Key key = key(KEYS - 1);
-        Reply touched = apply(DUE, new Command.Prolong(new Touch(key, Duration.ofHours(1))));
-        assertEquals(Outcome.NOT_FOUND, ((Reply.ToProlong) touched).touched().outcome());
+        Reply touched = apply(DUE, new Command.Write(new Touch(key, Duration.ofHours(1))));
+        assertEquals(Outcome.NOT_FOUND, ((Reply.ToWrite) touched).effect().outcome());
         Key next = key(KEYS - 2);
         Reply txn =
                 apply(
@@ -141,7 +141,7 @@ class MassExpiryTest {
         // The entry that brings the time ends the first lease, so the last one waits.
         Put put = Put.of("leased/2/00000", Value.of(1)).when(Condition.ABSENT);
         Reply written = apply(2 * DUE, new Command.Write(put));
-        assertEquals(Outcome.DONE, ((Reply.ToWrite) written).written().outcome());
+        assertEquals(Outcome.DONE, ((Reply.ToWrite) written).effect().outcome());
         assertNull(machine.get(Key.of("leased/2/00001")));
     }
 

@@ -126,8 +126,8 @@ final class Model {
                 Written written = (Written) execute(put, wrote);
                 yield committed(before, wrote, new Reply.ToWrite(written));
             }
-            case Command.Remove(Delete delete) -> new Reply.ToRemove((Deleted) alone(delete));
-            case Command.Prolong(Touch touch) -> new Reply.ToProlong((Touched) alone(touch));
+            case Command.Write(Delete delete) -> new Reply.ToWrite((Deleted) alone(delete));
+            case Command.Write(Touch touch) -> new Reply.ToWrite((Touched) alone(touch));
             case Command.Transact(Txn txn) -> once(txn);
             case Command.Tick(long compactTo) -> {
                 floor = Math.max(floor, Math.min(compactTo, revision));

@@ -124,7 +124,7 @@ class ReadersTest {
         long revision = driver.machine.counts().revision() + 1;
         @Nullable Entry old = model.get(key);
         if (old != null && random.nextInt(3) == 0) {
-            driver.ride(new Command.Remove(Delete.of(key)));
+            driver.ride(new Command.Write(Delete.of(key)));
             model.remove(key);
             return;
         }

@@ -110,7 +110,7 @@ class RestoreTest {
         assertEquals(source.machine.get(key("b")), target.machine.get(key("b")));
         assertNull(target.machine.get(key("c")));
         assertEquals(hash(source), hash(target));
-        assertEquals(7, ((Reply.ToWrite) target.ride(put("e"))).written().revision());
+        assertEquals(7, ((Reply.ToWrite) target.ride(put("e"))).effect().revision());
         assertNotEquals(hash(source), hash(target));
     }
 

@@ -116,8 +116,8 @@ final class Stage {
     private static Command command(String verb, Words words, List<String> step) {
         return switch (verb) {
             case "put" -> new Command.Write(words.put());
-            case "delete" -> new Command.Remove(words.delete());
-            case "touch" -> new Command.Prolong(words.touch());
+            case "delete" -> new Command.Write(words.delete());
+            case "touch" -> new Command.Write(words.touch());
             case "txn", "bulk" -> new Command.Transact(words.txn(step));
             case "grant" -> new Command.Grant(words.duration().toMillis());
             case "keep-alive" -> new Command.KeepAlive(words.number());
@@ -168,8 +168,8 @@ final class Stage {
     private static List<String> text(Reply reply) {
         return switch (reply) {
             case Reply.ToWrite(Written written) -> List.of(text(written));
-            case Reply.ToRemove(Deleted deleted) -> List.of(text(deleted));
-            case Reply.ToProlong(Touched touched) -> List.of(text(touched));
+            case Reply.ToWrite(Deleted deleted) -> List.of(text(deleted));
+            case Reply.ToWrite(Touched touched) -> List.of(text(touched));
             case Reply.ToTransact(TxnResult result) -> {
                 List<String> lines = new ArrayList<>();
                 lines.add(

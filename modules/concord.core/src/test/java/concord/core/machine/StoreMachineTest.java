@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class StoreMachineTest {
 
     private static final Command PUT = new Command.Write(Put.of("key", Value.of(1)));
-    private static final Command DELETE = new Command.Remove(Delete.of("key"));
+    private static final Command DELETE = new Command.Write(Delete.of("key"));
     private static final Position FIRST = new Position(1, 0, 0);
     private static final Position SECOND = new Position(1, 1, 0);
 
@@ -69,9 +69,9 @@ class StoreMachineTest {
         assertEquals(new StoreMachine.Counts(1, 1, 14), driver.machine.counts());
         driver.ride(new Command.Write(Put.of("four", Value.raw(new byte[2]))));
         assertEquals(new StoreMachine.Counts(2, 1, 6), driver.machine.counts());
-        driver.ride(new Command.Remove(Delete.of("four")));
+        driver.ride(new Command.Write(Delete.of("four")));
         assertEquals(new StoreMachine.Counts(3, 0, 0), driver.machine.counts());
-        driver.ride(new Command.Remove(Delete.of(Key.of("four"))));
+        driver.ride(new Command.Write(Delete.of(Key.of("four"))));
         assertEquals(new StoreMachine.Counts(3, 0, 0), driver.machine.counts());
     }
 }

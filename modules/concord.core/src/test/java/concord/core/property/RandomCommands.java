@@ -101,13 +101,13 @@ public final class RandomCommands {
             case 20 -> new Command.CreateIndex(index());
             case 21 -> new Command.DropIndex(index().name());
             case 22 -> new Command.DeleteWhere(textQuery());
-            case 0, 1 -> new Command.Prolong(touch());
+            case 0, 1 -> new Command.Write(touch());
             case 2, 3 -> new Command.Transact(txn());
             case 4 -> new Command.Tick(random.nextInt(4) == 0 ? random.nextInt(500) : 0);
             case 5 -> new Command.Grant(random.nextInt(1, 400));
             case 6 -> new Command.KeepAlive(random.nextInt(1, 100));
             case 7 -> new Command.Revoke(random.nextInt(1, 100));
-            case 8, 9, 10, 11, 12, 13 -> new Command.Remove(delete());
+            case 8, 9, 10, 11, 12, 13 -> new Command.Write(delete());
             default -> new Command.Write(put());
         };
     }
