@@ -36,7 +36,7 @@ public class HealthAutoConfiguration {
         private final Supplier<Status> source;
 
         StatusHealth(Supplier<Status> source) {
-            super("the store does not say how it is");
+            super("cannot read the status of the store");
             this.source = source;
         }
 

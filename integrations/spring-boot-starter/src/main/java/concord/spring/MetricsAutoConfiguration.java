@@ -33,7 +33,7 @@ public class MetricsAutoConfiguration {
     @Bean
     MeterBinder concordGauges(Concord concord) {
         return meters -> {
-            gauge(meters, concord, "concord.keys", "Keys of the store.", Status::keys);
+            gauge(meters, concord, "concord.keys", "Number of keys in the store.", Status::keys);
             gauge(meters, concord, "concord.bytes", "Bytes of keys and values.", Status::bytes);
             gauge(meters, concord, "concord.revision", "The store's revision.", Status::revision);
             gauge(

@@ -41,16 +41,21 @@ class MetadataTest {
                 text,
                 "Servers to use instead of a member in the application.",
                 "");
-        add(all, "concord.client.token", text, "What is shown to the servers.", "");
-        add(all, "concord.client.authority", file, "Who signs their certificates, in PEM.", "");
-        add(all, "concord.client.certificate", file, "What servers are shown, in PEM.", "");
+        add(all, "concord.client.token", text, "The token that authenticates the client.", "");
+        add(
+                all,
+                "concord.client.authority",
+                file,
+                "The CA certificate of the servers, in PEM.",
+                "");
+        add(all, "concord.client.certificate", file, "The client certificate, in PEM.", "");
         add(all, "concord.client.key", file, "The key of that certificate, in PEM.", "");
         add(all, "concord.client.timeout", time, "How long an operation may take.", "5s");
         add(
                 all,
                 "concord.in-memory",
                 "java.lang.Boolean",
-                "Whether the store goes with the process, as in tests.",
+                "Whether the store is kept in memory only, as in tests.",
                 "false");
         add(
                 all,

@@ -138,18 +138,18 @@ final class AuditObserver implements Observer, OperationObserver {
             case CUT ->
                     log.log(
                             WARNING,
-                            "A crash had cut the last write of the audit trail short: {0,number,#}"
+                            "A crash interrupted the last write to the audit trail: {0,number,#}"
                                     + " bytes were removed from the end of {1}.",
                             place.cutBytes(),
                             place.newest().map(TrailFile::toString).orElse(""));
             case BROKEN ->
                     log.log(
                             ERROR,
-                            "The audit trail in {0} does not end where it should, or what tells"
-                                    + " where (audit.head) is missing, and no crash has done that:"
-                                    + " lines may be missing or changed. It is left as it is and"
-                                    + " goes on in a new file. Run ''concord audit verify'' with"
-                                    + " the points that were noted (--anchor).",
+                            "The audit trail in {0} does not end where audit.head says, or"
+                                    + " audit.head is missing. A crash does not cause this: lines"
+                                    + " may be missing or changed. The existing files are preserved"
+                                    + " and the trail continues in a new file. Run ''concord audit"
+                                    + " verify'' with your saved anchors (--anchor).",
                             directory);
         }
     }
@@ -223,8 +223,8 @@ final class AuditObserver implements Observer, OperationObserver {
                                 + " ms (audit.queue-max-events); nothing was done")
                 : new ConcordException.Unavailable(
                         failure
-                                + "; nothing was done. Operations that are audited are refused until"
-                                + " the disk takes them again (audit.when-full)");
+                                + "; nothing was done. Audited operations are refused until the"
+                                + " trail is writable again (audit.when-full)");
     }
 
     @Override
@@ -274,7 +274,8 @@ final class AuditObserver implements Observer, OperationObserver {
         try {
             lock.close();
         } catch (IOException e) {
-            System.getLogger("concord.audit").log(WARNING, "The lock of the audit trail", e);
+            System.getLogger("concord.audit")
+                    .log(WARNING, "Cannot release the lock of the audit trail.", e);
         }
     }
 }

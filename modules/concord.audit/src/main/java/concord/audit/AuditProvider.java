@@ -25,37 +25,36 @@ public final class AuditProvider implements ObserverProvider {
             Setting.flag(
                     "audit.enabled",
                     false,
-                    "Whether the member writes down what it is asked, by whom and with what"
-                            + " result.");
+                    "Whether the member records operations, their callers and their results.");
 
     /// `audit.dir`: where it is.
     static final Setting<Path> DIR =
             Setting.optionalPath(
                     "audit.dir",
-                    "The directory of the audit trail, made when it is missing; 'audit' in data.dir"
-                            + " when it is empty.");
+                    "The directory of the audit trail, created if missing; defaults to 'audit' in"
+                            + " data.dir.");
 
     /// `audit.reads`: whether reads are in it.
     static final Setting<Boolean> READS =
             Setting.flag(
                     "audit.reads",
                     false,
-                    "Whether reads are written down too. Those that are refused always are.");
+                    "Whether reads are recorded too. Refused reads are always recorded.");
 
     /// `audit.keys`: whether keys are in it.
     static final Setting<Boolean> KEYS =
             Setting.flag(
                     "audit.keys",
                     false,
-                    "Whether keys are written down as they are, and not only as hashes.");
+                    "Whether keys are recorded in clear text in addition to their hashes.");
 
     /// `audit.when-full`: what happens when it cannot keep up.
     static final Setting<WhenFull> WHEN_FULL =
             Setting.choice(
                     "audit.when-full",
                     WhenFull.WAIT,
-                    "Whether an operation waits while the audit trail cannot take it, and is refused"
-                            + " when that takes too long, or its line is dropped and counted.");
+                    "What happens when the audit queue is full: the operation waits and is refused"
+                            + " after a timeout, or its line is dropped and counted.");
 
     /// `audit.queue-max-events`: how much may wait to be written.
     static final Setting<Integer> QUEUE_MAX =
@@ -64,7 +63,7 @@ public final class AuditProvider implements ObserverProvider {
                     32_768,
                     16,
                     10_000_000,
-                    "How many lines may wait to be written, with the operations under way.");
+                    "The capacity of the audit queue in lines, including operations in progress.");
 
     /// `audit.sync-interval`: how often it is forced to the disk.
     static final Setting<Duration> SYNC_INTERVAL =
@@ -73,9 +72,8 @@ public final class AuditProvider implements ObserverProvider {
                     Duration.ofMillis(100),
                     Duration.ZERO,
                     Duration.ofMinutes(1),
-                    "How long written lines may be in the memory of the operating system only,"
-                            + " which a loss of power takes; 0s forces every batch of lines to the"
-                            + " disk.");
+                    "How long written lines may go without an fsync, and so be lost in a power"
+                            + " failure; 0s syncs every batch.");
 
     /// `audit.file-max-bytes`: how large a file becomes.
     static final Setting<Long> FILE_MAX_BYTES =
@@ -84,7 +82,7 @@ public final class AuditProvider implements ObserverProvider {
                     100L << 20,
                     1L << 10,
                     4L << 30,
-                    "The size at which the next file of the audit trail is begun.");
+                    "The file size at which the audit trail is rotated.");
 
     /// `audit.retention-days`: how long it is kept.
     static final Setting<Integer> RETENTION_DAYS =

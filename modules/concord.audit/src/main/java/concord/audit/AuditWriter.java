@@ -245,7 +245,7 @@ final class AuditWriter implements Runnable {
     }
 
     private boolean rotate(long micros) {
-        return persist(() -> journal.rotate(micros), "begin another file of the audit trail");
+        return persist(() -> journal.rotate(micros), "start a new file of the audit trail");
     }
 
     /// Deletes what is too old. What cannot be deleted now is tried again with the next file.
@@ -312,7 +312,7 @@ final class AuditWriter implements Runnable {
                 step.take();
                 if (failure != null) {
                     failure = null;
-                    log.log(INFO, "The audit trail is written again.");
+                    log.log(INFO, "The audit trail is writable again.");
                 }
                 return true;
             } catch (IOException e) {

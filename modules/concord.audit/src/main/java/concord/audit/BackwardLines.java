@@ -79,7 +79,7 @@ final class BackwardLines implements LineSource {
         position -= count;
         while (block.hasRemaining()) {
             if (file.read(block, position + block.position()) < 0) {
-                throw new IOException("the file has become shorter while it was read");
+                throw new IOException("the file was truncated while it was being read");
             }
         }
         end += count;

@@ -117,7 +117,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
         }
         Fields fields = Fields.parse(at.array(), at.from(), at.to());
         if (fields == null) {
-            throw damaged("a line is no object of JSON");
+            throw damaged("a line is not a JSON object");
         }
         return filter.accepts(fields);
     }
@@ -128,8 +128,8 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
                         + file
                         + " "
                         + what
-                        + ". 'concord audit verify' names the line, 'concord audit export' gives out"
-                        + " all there is");
+                        + ". 'concord audit verify' names the line, 'concord audit export' exports"
+                        + " the trail as it is");
     }
 
     private void close() {

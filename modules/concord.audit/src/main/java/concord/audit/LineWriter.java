@@ -58,7 +58,7 @@ final class LineWriter {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this JDK does not provide SHA-256", e);
         }
     }
 

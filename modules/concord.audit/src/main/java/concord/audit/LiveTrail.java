@@ -55,7 +55,7 @@ record LiveTrail(FileTrail files, AuditQueue queue, AuditWriter writer) implemen
             if (e.getCause() instanceof ConcordException.Unavailable failed) {
                 throw failed;
             }
-            throw new ConcordException.Internal("the audit trail", e);
+            throw new ConcordException.Internal("an operation on the audit trail failed", e);
         }
     }
 

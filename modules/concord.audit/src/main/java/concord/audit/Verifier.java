@@ -71,9 +71,9 @@ final class Verifier {
             String other = known.putIfAbsent(anchor.sequence(), anchor.hash());
             if (other != null && !other.equals(anchor.hash())) {
                 line = 1;
-                return "line "
+                return "the hash of line "
                         + anchor.sequence()
-                        + " had another hash when it was noted: the trail was rewritten";
+                        + " differs from its anchor: the trail was rewritten";
             }
         }
         for (TrailFile next : files) {
@@ -93,7 +93,7 @@ final class Verifier {
         if (head.isEmpty() && !files.isEmpty()) {
             file = Head.NAME;
             line = 1;
-            return "it is missing or is none: whether the trail's end was cut off cannot be known";
+            return "it is missing or invalid, so truncation of the trail cannot be detected";
         }
         return null;
     }
@@ -112,12 +112,12 @@ final class Verifier {
             unfinished = source.unfinishedBytes();
             if (unfinished > 0 && !isLast) {
                 line++;
-                return "it has no end, though another file follows: it was cut";
+                return "it is incomplete although another file follows: it was cut";
             }
             return null;
         } catch (LineSource.TooLong e) {
             line++;
-            return "it is longer than any line of a trail";
+            return "it is longer than any valid audit line";
         } catch (NoSuchFileException e) {
             return goneMeanwhile();
         }
@@ -137,11 +137,11 @@ final class Verifier {
     private @Nullable String check(ForwardLines source) {
         Optional<Line> parsed = Line.parse(source.array(), source.from(), source.to(), sha256);
         if (parsed.isEmpty()) {
-            return "it is no line of a trail";
+            return "it is not a valid audit line";
         }
         Line now = parsed.get();
         if (!now.holds()) {
-            return "its hash is not that of its bytes: it was changed (sequence "
+            return "its hash does not match its content: it was changed (sequence "
                     + now.sequence()
                     + ")";
         }
@@ -152,9 +152,9 @@ final class Verifier {
         }
         String must = known.get(now.sequence());
         if (must != null && !must.equals(now.hash())) {
-            return "line "
+            return "the hash of line "
                     + now.sequence()
-                    + " had another hash before: the trail was rewritten up to here";
+                    + " differs from the recorded one: the trail was rewritten up to here";
         }
         if (lines == 0) {
             first = now.sequence();
@@ -181,6 +181,6 @@ final class Verifier {
         }
         return "its prev is not the hash of the line before (sequence "
                 + now.sequence()
-                + "): a line was exchanged";
+                + "): a line was replaced";
     }
 }

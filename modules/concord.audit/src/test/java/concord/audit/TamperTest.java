@@ -117,7 +117,7 @@ class TamperTest {
     void aLineThatIsExchangedForOneThatHoldsInItself() throws IOException {
         change(1, lines -> lines.set(4, again(lines.get(4))));
         // It is made as a forger would: its hash is right, so the next line gives it away.
-        broken(1, 6, "exchanged");
+        broken(1, 6, "replaced");
     }
 
     /// A line with another result, hashed anew.
@@ -205,7 +205,8 @@ class TamperTest {
         char other = text.charAt(hash) == 'a' ? 'b' : 'a';
         Files.writeString(head, text.substring(0, hash) + other + text.substring(hash + 1));
         AuditVerdict verdict = verify(directory);
-        assertTrue(verdict.fault().orElseThrow().reason().contains("another hash"));
+        assertTrue(
+                verdict.fault().orElseThrow().reason().contains("differs from the recorded one"));
     }
 
     /// Who can write everything can make a whole new trail; who has noted a point of the old one

@@ -132,10 +132,10 @@ public abstract sealed class ConcordException extends RuntimeException {
             return new Compacted(
                     "revision "
                             + asked
-                            + " is ahead of this store, whose next is "
+                            + " is ahead of this store, whose next revision is "
                             + next
-                            + ": what it was read from is not there any more. Read what is there,"
-                            + " and go on from "
+                            + ": the state it came from has been lost or replaced. Read the current"
+                            + " state and resume from "
                             + next,
                     next);
         }
@@ -282,9 +282,9 @@ public abstract sealed class ConcordException extends RuntimeException {
         /// @param held how long it was held
         public static Timeout ofAnswer(Duration held) {
             return new Timeout(
-                    "the answer was not taken within "
+                    "the response was not consumed within "
                             + held.toSeconds()
-                            + " seconds; ask for it in pages, by limit and cursor");
+                            + " seconds; request it in pages, with limit and cursor");
         }
     }
 

@@ -156,7 +156,7 @@ public final class Setting<T> {
                         + sizeText(minBytes)
                         + " to "
                         + sizeText(maxBytes)
-                        + ", or a part of the heap, such as 16MiB, 1GiB or 10%",
+                        + ", or a percentage of the heap, such as 16MiB, 1GiB or 10%",
                 parser.apply(defaultText),
                 defaultText,
                 parser,
@@ -170,7 +170,7 @@ public final class Setting<T> {
         return new Setting<>(
                 name,
                 description,
-                "a time from "
+                "a duration from "
                         + durationText(min)
                         + " to "
                         + durationText(max)

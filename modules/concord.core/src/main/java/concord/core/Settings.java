@@ -52,14 +52,14 @@ public final class Settings {
             Setting.path(
                     "data.dir",
                     Path.of("data"),
-                    "Where the log and the snapshots are kept; made when it is missing.");
+                    "The directory of the log and the snapshots, created if missing.");
 
     /// `read.consistency`: the level of reads that name none.
     public static final Setting<Consistency> READ_CONSISTENCY =
             Setting.choice(
                     "read.consistency",
                     Consistency.LEADER,
-                    "How fresh a read is that does not say so itself.");
+                    "The default consistency level of reads.");
 
     /// `limits.value-max-bytes`: the largest value.
     public static final Setting<Long> VALUE_MAX_BYTES =
@@ -77,7 +77,7 @@ public final class Settings {
                     Duration.ofSeconds(5),
                     Duration.ofMillis(1),
                     Duration.ofHours(1),
-                    "How long an operation may take that does not say so itself.");
+                    "The default timeout of an operation.");
 
     /// `limits.pending-max-bytes`: how much may wait to be committed.
     public static final Setting<Long> PENDING_MAX_BYTES =
@@ -95,16 +95,16 @@ public final class Settings {
                     50,
                     1L << 20,
                     1L << 50,
-                    "How much memory keys and values may take; beyond it only what makes room is"
-                            + " accepted. The smallest of all members counts.");
+                    "The memory limit for keys and values; above it, only writes that free memory"
+                            + " are accepted. The lowest limit among the members applies.");
 
     /// `limits.when-full`: what an asynchronous write does when that much waits.
     public static final Setting<WhenFull> WHEN_FULL =
             Setting.choice(
                     "limits.when-full",
                     WhenFull.WAIT,
-                    "Whether an asynchronous write waits for room or fails when that limit is"
-                            + " met.");
+                    "Whether an asynchronous write waits or fails when limits.pending-max-bytes is"
+                            + " reached.");
 
     /// `batch.max`: the most operations of a bulk or a transaction.
     public static final Setting<Integer> BATCH_MAX =
@@ -113,7 +113,7 @@ public final class Settings {
                     500,
                     1,
                     100_000,
-                    "The most operations that a bulk or a transaction may have.");
+                    "The maximum number of operations in a bulk request or a transaction.");
 
     /// `history.revisions`: how many past revisions are kept whatever their age.
     public static final Setting<Integer> HISTORY_REVISIONS =
@@ -140,7 +140,8 @@ public final class Settings {
                     6,
                     0,
                     64L << 30,
-                    "How much memory the history may keep, about, whatever its age and number.");
+                    "The approximate memory limit of the history; it overrides retention by age and"
+                            + " by number.");
 
     /// `compression.min-bytes`: from which size on values are deflated.
     public static final Setting<Long> COMPRESSION_MIN_BYTES =
@@ -149,7 +150,7 @@ public final class Settings {
                     1L << 10,
                     0,
                     256L << 20,
-                    "From which size on values are deflated when that makes them smaller.");
+                    "The size from which values are compressed, if that makes them smaller.");
 
     /// `compression.level`: how hard deflate tries.
     public static final Setting<Integer> COMPRESSION_LEVEL =
@@ -158,7 +159,7 @@ public final class Settings {
                     6,
                     1,
                     9,
-                    "How hard deflate tries: 1 is quickest, 9 makes values smallest.");
+                    "The deflate level: 1 is fastest, 9 compresses best.");
 
     /// `auth.enabled`: whether whoever comes from outside needs a token.
     public static final Setting<Boolean> AUTH_ENABLED =
@@ -172,15 +173,13 @@ public final class Settings {
                     0,
                     0,
                     1_000_000,
-                    "How many calls a second a token may make to a member, which are refused as"
-                            + " OVERLOADED beyond; 0 is as many as it likes.");
+                    "The maximum calls per second for each token on each member; excess calls are"
+                            + " refused as OVERLOADED. 0 means unlimited.");
 
     /// `backup.dir`: where a member keeps backups.
     public static final Setting<Path> BACKUP_DIR =
             Setting.optionalPath(
-                    "backup.dir",
-                    "Where a member keeps backups; 'backups' in its data directory when it is not"
-                            + " set.");
+                    "backup.dir", "The directory of backups; defaults to 'backups' in data.dir.");
 
     /// `backup.interval`: how often the leader makes a backup by itself.
     public static final Setting<Duration> BACKUP_INTERVAL =
@@ -189,7 +188,8 @@ public final class Settings {
                     Duration.ZERO,
                     Duration.ZERO,
                     Duration.ofDays(365),
-                    "How often the leader makes a backup and deletes old ones; 0s is never.");
+                    "How often the leader creates a backup and deletes old ones; 0s disables"
+                            + " this.");
 
     /// `backup.keep-count`: how many backups stay whatever their age.
     public static final Setting<Integer> BACKUP_KEEP_COUNT =
@@ -198,7 +198,7 @@ public final class Settings {
                     10,
                     1,
                     100_000,
-                    "How many of the newest backups stay, whatever their age.");
+                    "How many of the newest backups are kept, regardless of age.");
 
     /// `backup.keep-days`: how long backups stay whatever their number.
     public static final Setting<Integer> BACKUP_KEEP_DAYS =
@@ -207,7 +207,7 @@ public final class Settings {
                     30,
                     0,
                     36_500,
-                    "For how many days backups stay, whatever their number.");
+                    "How many days backups are kept, regardless of their number.");
 
     private static final List<Setting<?>> CORE =
             List.of(
@@ -298,7 +298,7 @@ public final class Settings {
     private static String unknown(String name, Iterable<Setting<?>> known) {
         List<String> names = new ArrayList<>();
         known.forEach(setting -> names.add(setting.name()));
-        return name + " is not a setting; there are " + String.join(", ", names);
+        return name + " is not a setting; known settings are " + String.join(", ", names);
     }
 
     /// The value of a setting.

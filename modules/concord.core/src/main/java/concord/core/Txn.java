@@ -73,7 +73,8 @@ public record Txn(
     private static void check(Operation operation) {
         if (operation instanceof Range range && range.revision().isPresent()) {
             throw new ConcordException.InvalidRequest(
-                    "revision is given for a range within a transaction, which sees the newest");
+                    "revision is not allowed for a range within a transaction, which always reads"
+                            + " the latest state");
         }
     }
 

@@ -110,7 +110,7 @@ public final class WatchedMap<T> implements AutoCloseable {
         } catch (ConcordException.InvalidRequest e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "'" + key + "' stays as it was: " + e.getMessage());
+                    "'" + key + "' keeps its previous value: " + e.getMessage());
             return;
         }
         if (!object.equals(get(name))) {
@@ -128,7 +128,10 @@ public final class WatchedMap<T> implements AutoCloseable {
             try {
                 listener.accept(name, object);
             } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.WARNING, "a listener failed; the copy goes on", e);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "a listener failed; the map continues to receive updates",
+                        e);
             }
         }
     }

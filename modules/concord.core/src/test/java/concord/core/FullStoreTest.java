@@ -53,7 +53,7 @@ class FullStoreTest {
         String message = String.valueOf(fill(10_000).getMessage());
         for (String part :
                 new String[] {
-                    "take 3 MiB", "4 are allowed", "limits.store-max-bytes", "Delete", "JAVA_OPTS"
+                    "uses 3 MiB", "the limit is 4 ", "limits.store-max-bytes", "Delete", "JAVA_OPTS"
                 }) {
             assertTrue(message.contains(part), message);
         }

@@ -106,7 +106,8 @@ class SettingTest {
             refused(
                     part,
                     text,
-                    "a size from 1MiB to 1048576GiB, or a part of the heap, such as 16MiB, 1GiB or"
+                    "a size from 1MiB to 1048576GiB, or a percentage of the heap, such as 16MiB,"
+                            + " 1GiB or"
                             + " 10%");
         }
     }
@@ -134,7 +135,7 @@ class SettingTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "0ms", "-1s", "3d", "PT5Y", "999999999999d"})
     void aTimeWithoutOneOfItsUnitsOrBeyondItsRangeIsRefused(String text) {
-        refused(TIME, text, "a time from 1ms to 172800s, such as 500ms, 5s or 10m");
+        refused(TIME, text, "a duration from 1ms to 172800s, such as 500ms, 5s or 10m");
     }
 
     @Test

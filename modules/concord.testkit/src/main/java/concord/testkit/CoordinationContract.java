@@ -375,7 +375,7 @@ public abstract class CoordinationContract extends QueryContract {
     private static <T> T poll(BlockingQueue<T> queue) throws InterruptedException {
         @Nullable T polled = queue.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         if (polled == null) {
-            throw new AssertionError("nothing came");
+            throw new AssertionError("nothing was received");
         }
         return polled;
     }

@@ -128,7 +128,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
     /// Delays each message of one direction by this much of real time from now on.
     public void slow(String from, String to, Duration delay) {
         if (delay.isNegative()) {
-            throw new IllegalArgumentException("a delay of " + delay);
+            throw new IllegalArgumentException("negative delay: " + delay);
         }
         synchronized (this) {
             link(from, to).delayNanos = delay.toNanos();

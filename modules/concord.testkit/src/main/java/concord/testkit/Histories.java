@@ -61,9 +61,9 @@ public final class Histories {
                         case LINEARIZABLE -> {}
                         case NOT_LINEARIZABLE ->
                                 violations.add(
-                                        "no order of the calls of "
+                                        "the calls on "
                                                 + keys
-                                                + " is that of an atomic store; "
+                                                + " are not linearizable; "
                                                 + told(verdict, calls.size()));
                         case GAVE_UP ->
                                 undecided.add(
@@ -82,7 +82,7 @@ public final class Histories {
         return order.size()
                 + " of "
                 + calls
-                + " calls have a place, the last of them "
+                + " calls could be ordered, ending with "
                 + order.subList(Math.max(0, order.size() - TOLD), order.size())
                 + "; none of these can follow: "
                 + verdict.stuck();

@@ -48,7 +48,8 @@ public final class History {
                 throw new IllegalArgumentException("a call ends before it starts");
             }
             if ((answer != null) != (outcome == Outcome.ANSWERED)) {
-                throw new IllegalArgumentException("a call is answered, or it has no answer");
+                throw new IllegalArgumentException(
+                        "a call must have an answer if and only if its outcome is ANSWERED");
             }
         }
 
@@ -152,7 +153,7 @@ public final class History {
                     history.add(HistoryJson.call(line, text -> shared(texts, text)));
                 } catch (RuntimeException e) {
                     throw new IOException(
-                            "line " + number + " of " + file + " is no call: " + line, e);
+                            "line " + number + " of " + file + " is not a call: " + line, e);
                 }
             }
         }

@@ -121,7 +121,7 @@ public final class HistoryClient {
             case Deleted deleted -> answer(deleted);
             case Got(Optional<Entry> entry) -> answer(entry);
             case Touched _, Page _ ->
-                    throw new IllegalStateException("an answer to what was not asked: " + result);
+                    throw new IllegalStateException("unexpected result: " + result);
         };
     }
 
@@ -153,7 +153,7 @@ public final class HistoryClient {
             case Ask.Put put -> operation(put);
             case Ask.Delete delete -> operation(delete);
             case Ask.StaleGet _, Ask.Txn _ ->
-                    throw new IllegalArgumentException("within a transaction: " + ask);
+                    throw new IllegalArgumentException("not allowed within a transaction: " + ask);
         };
     }
 

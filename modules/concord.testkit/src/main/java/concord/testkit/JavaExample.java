@@ -36,7 +36,7 @@ public record JavaExample(String code, List<String> expected) {
                         .collect(Collectors.joining("\n"));
         List<String> expected = PRINTS.matcher(code).results().map(line -> line.group(1)).toList();
         if (expected.isEmpty()) {
-            throw new AssertionError(page + " says of no line what it prints");
+            throw new AssertionError(page + " has no line that states its expected output");
         }
         return new JavaExample(code, expected);
     }
@@ -65,7 +65,7 @@ public record JavaExample(String code, List<String> expected) {
         }
         if (!java.waitFor(1, TimeUnit.MINUTES)) {
             java.destroyForcibly();
-            throw new AssertionError("it does not end: " + lines);
+            throw new AssertionError("the example did not terminate: " + lines);
         }
         return lines;
     }

@@ -119,7 +119,7 @@ public final class ProcessCluster implements AutoCloseable {
     private Ports of(String id) {
         Ports found = ports.get(id);
         if (found == null) {
-            throw new IllegalArgumentException(id + " is none of " + ports.keySet());
+            throw new IllegalArgumentException(id + " is not one of " + ports.keySet());
         }
         return found;
     }
@@ -127,7 +127,7 @@ public final class ProcessCluster implements AutoCloseable {
     private Process process(String id) {
         Process process = running.get(id);
         if (process == null) {
-            throw new IllegalStateException(id + " does not run");
+            throw new IllegalStateException(id + " is not running");
         }
         return process;
     }
@@ -160,7 +160,7 @@ public final class ProcessCluster implements AutoCloseable {
     public void awaitReady(String id) {
         Process process = process(id);
         Await.until(
-                () -> id + " to serve; it says why not in " + directory.resolve(id + ".log"),
+                () -> id + " to serve; see " + directory.resolve(id + ".log"),
                 Await.PATIENCE,
                 () -> !process.isAlive() || get(id, "/api/v1/health/ready").isPresent());
         if (!process.isAlive()) {
@@ -232,12 +232,12 @@ public final class ProcessCluster implements AutoCloseable {
     private void awaitEnd(String id, Process process) {
         try {
             if (!process.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new AssertionError(id + " does not end");
+                throw new AssertionError(id + " did not exit");
             }
             running.remove(id);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while " + id + " ends", e);
+            throw new AssertionError("interrupted while waiting for " + id + " to exit", e);
         }
     }
 
@@ -251,7 +251,7 @@ public final class ProcessCluster implements AutoCloseable {
     /// @param program `bin/concord` of that version's image
     public void restart(String id, Path program) {
         if (running.containsKey(id)) {
-            throw new IllegalStateException(id + " runs");
+            throw new IllegalStateException(id + " is running");
         }
         run(id, program);
         awaitReady(id);

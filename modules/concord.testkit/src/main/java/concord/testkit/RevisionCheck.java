@@ -45,7 +45,7 @@ final class RevisionCheck {
         @Nullable Call writer = writes.at(at);
         if (writer == null) {
             if (!writes.isPerhapsWritten(key, value, call.end())) {
-                violations.add("nobody wrote what was read: " + call);
+                violations.add("read a value that was never written: " + call);
             }
             writes.learn(key, at, value, call);
         } else if (writer.start() > call.end()) {

@@ -134,7 +134,7 @@ public final class TestCluster implements AutoCloseable {
         synchronized (running) {
             String address = addresses.get(id);
             if (address == null) {
-                throw new IllegalArgumentException(id + " is none of " + addresses.keySet());
+                throw new IllegalArgumentException(id + " is not one of " + addresses.keySet());
             }
             return address;
         }
@@ -152,7 +152,8 @@ public final class TestCluster implements AutoCloseable {
         synchronized (running) {
             Concord member = running.get(id);
             if (member == null) {
-                throw new IllegalStateException(id + " does not run; " + running.keySet() + " do");
+                throw new IllegalStateException(
+                        id + " is not running; running members: " + running.keySet());
             }
             return member;
         }
@@ -294,7 +295,7 @@ public final class TestCluster implements AutoCloseable {
     private void place(String id, String address) {
         synchronized (running) {
             if (running.containsKey(id)) {
-                throw new IllegalStateException(id + " runs");
+                throw new IllegalStateException(id + " is running");
             }
             addresses.put(id, address);
         }
@@ -306,7 +307,7 @@ public final class TestCluster implements AutoCloseable {
     public Concord restart(String id) {
         synchronized (running) {
             if (running.containsKey(id)) {
-                throw new IllegalStateException(id + " runs already");
+                throw new IllegalStateException(id + " is already running");
             }
         }
         open(id, list(ids()));

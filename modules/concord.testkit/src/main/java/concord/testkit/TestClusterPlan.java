@@ -22,7 +22,8 @@ public final class TestClusterPlan {
 
     TestClusterPlan(int members) {
         if (members < 1) {
-            throw new IllegalArgumentException("a cluster of " + members + " members");
+            throw new IllegalArgumentException(
+                    "a cluster needs at least one member, not " + members);
         }
         this.members = members;
     }
@@ -63,8 +64,8 @@ public final class TestClusterPlan {
     public TestCluster start(Path data) {
         if (Settings.known().stream().map(Setting::name).noneMatch("cluster.members"::equals)) {
             throw new IllegalStateException(
-                    "nothing linked knows the setting cluster.members: add the module concord.raft"
-                            + " to the module path of the test");
+                    "no linked module defines the setting cluster.members: add the module"
+                            + " concord.raft to the module path of the test");
         }
         directory = data;
         TestCluster cluster = new TestCluster(this);

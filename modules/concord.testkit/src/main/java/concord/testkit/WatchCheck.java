@@ -121,7 +121,7 @@ public final class WatchCheck {
             WatchLog log, long revision, Event event, WrittenByRevision writes) {
         boolean isPut = event.type() == Change.Type.PUT;
         if (isPut != event.value().isPresent()) {
-            add(log, revision, "has a value or none where it should not: " + event);
+            add(log, revision, "received a put without a value or a removal with one: " + event);
             return false;
         }
         @Nullable Told told = known.getOrDefault(revision, Map.of()).get(event.key());
@@ -131,13 +131,13 @@ public final class WatchCheck {
         @Nullable Call writer = writes.at(revision);
         if (writer != null) {
             if (!writes.isWritten(write(event), revision)) {
-                add(log, revision, "heard " + event + ", which is not of " + writer);
+                add(log, revision, "received " + event + ", which was not written by " + writer);
             }
             return false;
         }
         if (writes.timesPerhaps(write(event)) == 0) {
             String what = isPut ? "a put" : "a deletion";
-            add(log, revision, "heard of " + what + " that nobody asked for: " + event);
+            add(log, revision, "received " + what + " that no client requested: " + event);
             return false;
         }
         return true;
@@ -151,14 +151,17 @@ public final class WatchCheck {
         long expected = 0;
         for (Stretch stretch : log.stretches()) {
             if (expected > 0 && stretch.from() > expected) {
-                add(log, stretch.from(), "began again behind a gap that begins at " + expected);
+                add(log, stretch.from(), "resumed after a gap that begins at " + expected);
             }
             long last = stretch.from() - 1;
             for (Batch batch : stretch.batches()) {
                 if (batch.revision() == last && last >= stretch.from()) {
-                    add(log, last, "heard of the revision twice");
+                    add(log, last, "received the revision twice");
                 } else if (batch.revision() <= last) {
-                    add(log, batch.revision(), "heard of it after " + last + ", or asked for more");
+                    add(
+                            log,
+                            batch.revision(),
+                            "received it after " + last + ", or before its start revision");
                 }
                 last = Math.max(last, batch.revision());
                 checkKeys(log, batch);
@@ -169,15 +172,15 @@ public final class WatchCheck {
 
     private void checkKeys(WatchLog log, Batch batch) {
         if (batch.events().isEmpty()) {
-            add(log, batch.revision(), "heard of a revision without changes");
+            add(log, batch.revision(), "received a revision without changes");
         }
         Map<String, Event> keys = new HashMap<>();
         for (Event event : batch.events()) {
             if (keys.put(event.key(), event) != null) {
-                add(log, batch.revision(), "heard twice of " + event.key());
+                add(log, batch.revision(), "received two events for " + event.key());
             }
             if (!log.wants(event.key())) {
-                add(log, batch.revision(), "heard of what it does not want: " + event);
+                add(log, batch.revision(), "received an event outside its filter: " + event);
             }
         }
     }
@@ -191,7 +194,7 @@ public final class WatchCheck {
                     @Nullable Told other =
                             all.putIfAbsent(event.key(), new Told(event, log.name()));
                     if (other != null && !other.event.equals(event)) {
-                        add(log, batch.revision(), "heard " + event + ", but " + told(other));
+                        add(log, batch.revision(), "received " + event + ", but " + told(other));
                     }
                 }
             }
@@ -225,7 +228,7 @@ public final class WatchCheck {
         for (Told told : all.values()) {
             String key = told.event.key();
             if (log.wants(key) && events.stream().noneMatch(it -> it.key().equals(key))) {
-                add(log, revision, "did not hear of " + key + ", but " + told(told));
+                add(log, revision, "missed " + key + ", but " + told(told));
             }
         }
     }

@@ -173,13 +173,13 @@ final class WrittenByRevision {
         KeyAt at = new KeyAt(key, revision);
         if (!Optional.of(value).equals(values.get(at))) {
             violations.add(
-                    "read otherwise than written, of "
+                    "a read differs from the write of "
                             + key
                             + " at revision "
                             + revision
-                            + ": "
+                            + ": expected "
                             + values.getOrDefault(at, Optional.of("nothing")).orElse("deleted")
-                            + " is known, and "
+                            + ", but got "
                             + reader);
         }
     }

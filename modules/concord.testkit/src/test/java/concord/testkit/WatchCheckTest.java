@@ -109,15 +109,15 @@ class WatchCheckTest {
 
     @Test
     void aWriteIsMissing() {
-        wrong("did not hear of b", log("w", 1, FIRST, FOURTH));
-        wrong("did not hear of a", log("w", 1, SECOND));
-        wrong("did not hear of b", log("w", 1, FIRST, SECOND, batch(4, put("a", "3"))));
+        wrong("missed b", log("w", 1, FIRST, FOURTH));
+        wrong("missed a", log("w", 1, SECOND));
+        wrong("missed b", log("w", 1, FIRST, SECOND, batch(4, put("a", "3"))));
     }
 
     @Test
     void aRevisionComesTwiceOrInParts() {
         wrong("twice", log("w", 1, FIRST, FIRST));
-        wrong("twice of a", log("w", 1, batch(1, put("a", "1"), put("a", "1"))));
+        wrong("two events for a", log("w", 1, batch(1, put("a", "1"), put("a", "1"))));
         WatchLog parts =
                 log("w", 3, batch(4, put("a", "3")), batch(4, gone(Change.Type.DELETE, "b")));
         Findings findings = WatchCheck.check(List.of(parts), WRITTEN);
@@ -127,14 +127,14 @@ class WatchCheckTest {
     @Test
     void revisionsAreOutOfOrder() {
         wrong("after 2", log("w", 1, SECOND, FIRST));
-        wrong("asked for more", log("w", 2, FIRST, SECOND));
+        wrong("before its start revision", log("w", 2, FIRST, SECOND));
     }
 
     @Test
     void theContentIsNotWhatWasWritten() {
         wrong("but what was written has", log("w", 1, batch(1, put("a", "9"))));
         wrong("but what was written has", log("w", 2, batch(2, gone(Change.Type.DELETE, "b"))));
-        wrong("nobody asked for", log("w", 5, batch(5, put("a", "6"))));
+        wrong("no client requested", log("w", 5, batch(5, put("a", "6"))));
         wrong("without changes", log("w", 5, batch(5)));
     }
 
@@ -142,7 +142,7 @@ class WatchCheckTest {
     void aWriteOfUnknownOutcomeMayBeThere() {
         right(log("w", 3, FOURTH, batch(5, put("b", "5"))));
         wrong(
-                "did not hear of b",
+                "missed b",
                 log("w", 3, FOURTH, batch(5, put("b", "5"))),
                 log("x", 3, FOURTH, batch(7, gone(Change.Type.EXPIRE, "a"))),
                 log(
@@ -157,8 +157,8 @@ class WatchCheckTest {
     void aDeletionThatNobodyAskedForIsFound() {
         right(log("w", 7, batch(7, gone(Change.Type.DELETE, "a"))));
         right(log("w", 7, batch(7, gone(Change.Type.EXPIRE, "b"))));
-        wrong("nobody asked for", log("w", 7, batch(7, gone(Change.Type.DELETE, "b"))));
-        wrong("nobody asked for", log("w", 7, batch(7, gone(Change.Type.DELETE, "c"))));
+        wrong("no client requested", log("w", 7, batch(7, gone(Change.Type.DELETE, "b"))));
+        wrong("no client requested", log("w", 7, batch(7, gone(Change.Type.DELETE, "c"))));
     }
 
     @Test
@@ -199,12 +199,12 @@ class WatchCheckTest {
     /// Even if somebody has asked for it: at that revision somebody else has written.
     @Test
     void aRevisionHasNothingThatItsWriterDidNotWrite() {
-        wrong("which is not of", log("w", 1, batch(1, put("a", "1"), put("b", "5"))));
+        wrong("which was not written by", log("w", 1, batch(1, put("a", "1"), put("b", "5"))));
         wrong(
-                "which is not of",
+                "which was not written by",
                 log("w", 2, batch(2, put("b", "2"), gone(Change.Type.DELETE, "a"))));
         wrong(
-                "which is not of",
+                "which was not written by",
                 log(
                         "w",
                         4,
@@ -235,16 +235,16 @@ class WatchCheckTest {
         right(resumed(log("w", 1, FIRST, SECOND), 1, FIRST, SECOND, FOURTH));
         right(resumed(resumed(log("w", 1, FIRST), 2), 2, SECOND));
         wrong("gap", resumed(log("w", 1, FIRST), 3, FOURTH));
-        wrong("did not hear of b", resumed(log("w", 1, FIRST), 2, FOURTH));
+        wrong("missed b", resumed(log("w", 1, FIRST), 2, FOURTH));
     }
 
     @Test
     void aWatcherHearsOfWhatItWantsAlone() {
         WatchLog log = new WatchLog("w", key -> key.equals("a"));
         right(resumed(log, 1, FIRST, batch(4, put("a", "3"))), log("x", 1, FIRST, SECOND, FOURTH));
-        wrong("does not want", resumed(new WatchLog("w", key -> key.equals("b")), 1, FIRST));
+        wrong("outside its filter", resumed(new WatchLog("w", key -> key.equals("b")), 1, FIRST));
         wrong(
-                "did not hear of a",
+                "missed a",
                 resumed(new WatchLog("w", key -> key.equals("a")), 1, batch(4, put("a", "3"))));
     }
 

@@ -72,8 +72,8 @@ public final class Authority {
             throw new ConcordException.OpenFailed(
                     "certificate "
                             + TlsMaterial.name(certificate)
-                            + " is not that of an authority with a key of EC, as 'concord cert"
-                            + " generate' makes it");
+                            + " is not a CA certificate with an EC key, as created by 'concord cert"
+                            + " generate'");
         }
         this.keys = new KeyPair(certificate.getPublicKey(), own.key());
         this.own = own;
@@ -137,7 +137,7 @@ public final class Authority {
             }
             throw new ConcordException.Internal("a certificate that is not X.509", null);
         } catch (GeneralSecurityException e) {
-            throw new ConcordException.Internal("making a certificate", e);
+            throw new ConcordException.Internal("cannot create a certificate", e);
         }
     }
 
@@ -165,7 +165,7 @@ public final class Authority {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
             return Arrays.copyOf(hash, 20);
         } catch (GeneralSecurityException e) {
-            throw new ConcordException.Internal("every JDK has SHA-256", e);
+            throw new ConcordException.Internal("this JDK does not provide SHA-256", e);
         }
     }
 
@@ -175,7 +175,7 @@ public final class Authority {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new ConcordException.Internal("every JDK has keys of EC", e);
+            throw new ConcordException.Internal("this JDK does not support EC keys", e);
         }
     }
 }

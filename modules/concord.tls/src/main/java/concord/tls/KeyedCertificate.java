@@ -28,7 +28,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
         try {
             return pem("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new ConcordException.Internal("a certificate that was read or made", e);
+            throw new ConcordException.Internal("cannot encode a certificate", e);
         }
     }
 

@@ -52,16 +52,16 @@ final class PemFile {
         Path path = file.path();
         try {
             if (Files.size(path) > MAX_BYTES) {
-                throw failure(file, "has more than 1 MiB and is no PEM file", null);
+                throw failure(file, "is larger than 1 MiB, too large for a PEM file", null);
             }
             return Files.readString(path, StandardCharsets.ISO_8859_1); // takes any bytes
         } catch (NoSuchFileException e) {
-            throw failure(file, "is not there; set it to a file that is", e);
+            throw failure(file, "does not exist; check the path", e);
         } catch (AccessDeniedException e) {
             throw failure(
                     file,
-                    "cannot be read for want of permission; change its owner or mode so that"
-                            + " the user that runs Concord can",
+                    "cannot be read: permission denied; change its owner or mode so that the user"
+                            + " that runs Concord can read it",
                     e);
         } catch (IOException e) {
             boolean hasReason = e instanceof FileSystemException f && f.getReason() != null;
@@ -89,7 +89,8 @@ final class PemFile {
             return Base64.getMimeDecoder().decode(block.body().strip());
         } catch (IllegalArgumentException e) {
             throw failure(
-                    "is damaged: its " + block.label() + " is no Base64: " + e.getMessage(), e);
+                    "is damaged: its " + block.label() + " is not valid Base64: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -37,7 +37,7 @@ final class PemKey {
     private static PrivateKey key(PemFile file, PemFile.Block block) {
         if (block.label().startsWith("ENCRYPTED") || block.body().contains("ENCRYPTED")) {
             throw file.failure(
-                    "is encrypted, and nobody is there to type its password" + converted(file),
+                    "is encrypted, and password-protected keys are not supported" + converted(file),
                     null);
         }
         byte[] key = file.decoded(block);
@@ -50,8 +50,8 @@ final class PemKey {
                                     Pkcs8.ofEc(key)
                                             .orElseThrow(() ->
                                                     file.failure(
-                                                            "has a key of EC that names no curve,"
-                                                                    + " or is damaged"
+                                                            "has an EC key that names no curve, or"
+                                                                    + " is damaged"
                                                                     + converted(file),
                                                             null));
                             default ->
@@ -67,7 +67,8 @@ final class PemKey {
             } catch (InvalidKeySpecException e) {
                 // perhaps of another algorithm
             } catch (NoSuchAlgorithmException e) {
-                throw new ConcordException.Internal("every JDK has keys of " + algorithm, e);
+                throw new ConcordException.Internal(
+                        "this JDK does not support the key algorithm " + algorithm, e);
             }
         }
         throw file.failure("has a private key that is neither RSA nor EC, or is damaged", null);
@@ -76,6 +77,6 @@ final class PemKey {
     private static String converted(PemFile file) {
         return "; convert it: openssl pkcs8 -topk8 -nocrypt -in "
                 + file.path()
-                + " -out key.pem, and let only the user that runs Concord read that";
+                + " -out key.pem, and make the result readable only by the user that runs Concord";
     }
 }

@@ -55,13 +55,13 @@ final class ReloadingContext extends SSLContextSpi {
                     null);
             return new Made(generation, context);
         } catch (GeneralSecurityException e) {
-            throw new ConcordException.Internal("every JDK has TLS", e);
+            throw new ConcordException.Internal("this JDK does not support TLS", e);
         }
     }
 
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random) {
-        throw new UnsupportedOperationException("it is what its files are");
+        throw new UnsupportedOperationException("this context is initialized from its files");
     }
 
     @Override

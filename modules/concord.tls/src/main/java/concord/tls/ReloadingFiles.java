@@ -119,7 +119,7 @@ public final class ReloadingFiles {
                     Level.INFO,
                     "the files of "
                             + files.name()
-                            + " were read anew"
+                            + " were reloaded"
                             + loaded.material().chain().stream()
                                     .findFirst()
                                     .map(it ->
@@ -138,7 +138,7 @@ public final class ReloadingFiles {
                     Level.WARNING,
                     "the files of "
                             + files.name()
-                            + " have changed and those before are kept: "
+                            + " have changed but cannot be loaded; the previous ones stay in use: "
                             + why);
             failure = why;
         }

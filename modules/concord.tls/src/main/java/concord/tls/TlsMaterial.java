@@ -65,8 +65,8 @@ record TlsMaterial(
                             + certificateFile
                             + " ("
                             + name(certificate)
-                            + "); set the two that were made together, the certificate of that key"
-                            + " first in its file");
+                            + "); use a matching pair, with the key's certificate first in its"
+                            + " file");
         }
     }
 
@@ -153,9 +153,9 @@ record TlsMaterial(
                     return extended;
                 }
             }
-            throw new ConcordException.Internal("the JDK has no trust manager of PKIX", null);
+            throw new ConcordException.Internal("this JDK has no PKIX trust manager", null);
         } catch (GeneralSecurityException | IOException e) {
-            throw new ConcordException.Internal("a store of authorities in memory", e);
+            throw new ConcordException.Internal("cannot create an in-memory trust store", e);
         }
     }
 }

@@ -84,7 +84,7 @@ class TlsFilesTest {
         for (Path path : List.of(certificate, key, ca)) {
             String content = Files.readString(path);
             Files.delete(path);
-            assertRefused(path + " is not there");
+            assertRefused(path + " does not exist");
             Files.writeString(path, content);
         }
         assertEquals(1, TlsMaterial.read(files()).chain().size());
@@ -110,7 +110,7 @@ class TlsFilesTest {
         Files.writeString(ca, "");
         assertRefused("raft.tls.ca " + ca + " has no certificate in PEM");
         Files.write(ca, new byte[(1 << 20) + 1]);
-        assertRefused("more than 1 MiB");
+        assertRefused("larger than 1 MiB");
     }
 
     @Test

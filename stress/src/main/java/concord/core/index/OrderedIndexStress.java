@@ -56,7 +56,7 @@ public final class OrderedIndexStress {
     /// A full leaf is split under two walks.
     @JCStressTest
     @State
-    @Outcome(id = "64, 64", expect = ACCEPTABLE, desc = "all that stay, in order")
+    @Outcome(id = "64, 64", expect = ACCEPTABLE, desc = "all retained elements, in order")
     @Outcome(expect = FORBIDDEN, desc = "an element was lost, or came twice")
     public static class Split {
         private final OrderedIndex<Item> index = evens(Leaf.MAX);
@@ -79,7 +79,7 @@ public final class OrderedIndexStress {
     /// Two sparse leaves are joined under two walks.
     @JCStressTest
     @State
-    @Outcome(id = "40, 40", expect = ACCEPTABLE, desc = "all that stay, in order")
+    @Outcome(id = "40, 40", expect = ACCEPTABLE, desc = "all retained elements, in order")
     @Outcome(expect = FORBIDDEN, desc = "an element was lost, or came twice")
     public static class Join {
         private final OrderedIndex<Item> index = evens(40);

@@ -71,7 +71,7 @@ public final class ChainTableStress {
     @JCStressTest
     @State
     @Outcome(id = "1, [01]", expect = ACCEPTABLE, desc = "the other was found")
-    @Outcome(expect = FORBIDDEN, desc = "the other was lost, or one half made was found")
+    @Outcome(expect = FORBIDDEN, desc = "the other key was lost, or a partly built entry was found")
     public static class Remove {
         private final Chain gone = chain(1);
         private final ChainTable table = table(chain(0), gone, chain(2));

@@ -25,7 +25,7 @@ public final class HistoryStress {
             id = {"0, 0", "0, 1", "1, 1"},
             expect = ACCEPTABLE,
             desc = "absent, then there")
-    @Outcome(expect = FORBIDDEN, desc = "a step was half made, or gone again")
+    @Outcome(expect = FORBIDDEN, desc = "a revision was partly published, or disappeared")
     public static class Ring {
         private static final int FULL = 1 << 10;
         private final History history = new History();
@@ -73,7 +73,7 @@ public final class HistoryStress {
             id = {"1, 0", "2, 1"},
             expect = ACCEPTABLE,
             desc = "before, or after")
-    @Outcome(expect = FORBIDDEN, desc = "a version was half made")
+    @Outcome(expect = FORBIDDEN, desc = "a version was partly published")
     public static class Head {
         private final Chain chain = new Chain(KEY, Version.absent(1, false, null));
 

@@ -34,7 +34,9 @@ public record AuditAnchor(long sequence, String hash) {
         var matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
             throw new ConcordException.InvalidRequest(
-                    "'" + text + "' is no anchor: it is sequence:hash, as verify shows it");
+                    "'"
+                            + text
+                            + "' is not an anchor: expected sequence:hash, as printed by verify");
         }
         return new AuditAnchor(Long.parseLong(matcher.group(1)), matcher.group(2));
     }

@@ -92,8 +92,8 @@ public record AuditQuery(
                     field
                             + " is '"
                             + text
-                            + "'; it must be a moment such as 2026-11-26T10:00:00Z, or a day such as"
-                            + " 2026-11-26");
+                            + "'; it must be a timestamp such as 2026-11-26T10:00:00Z, or a date"
+                            + " such as 2026-11-26");
         }
     }
 

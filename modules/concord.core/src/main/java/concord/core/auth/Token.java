@@ -52,7 +52,7 @@ public record Token(
         }
         roles.forEach(role -> AccessRole.checkName("role", role));
         if (roles.stream().distinct().count() != roles.size()) {
-            throw new ConcordException.InvalidRequest("roles name one of them twice");
+            throw new ConcordException.InvalidRequest("roles contains the same role twice");
         }
     }
 }

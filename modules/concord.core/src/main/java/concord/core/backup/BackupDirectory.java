@@ -420,6 +420,6 @@ public record BackupDirectory(Path path) {
 
     private ConcordException.Unavailable failed(Exception e) {
         return new ConcordException.Unavailable(
-                "the directory of backups " + path + " cannot be used (backup.dir): " + e, e);
+                "the backup directory " + path + " cannot be used (backup.dir): " + e, e);
     }
 }

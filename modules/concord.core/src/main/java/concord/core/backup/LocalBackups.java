@@ -246,9 +246,9 @@ public final class LocalBackups implements Backups {
             throw new ConcordException.InvalidRequest(
                     "keep_count is "
                             + keepCount
-                            + " and the age to keep "
+                            + " and the retention age is "
                             + keepAge
-                            + "; neither may be negative, and the age not beyond "
+                            + "; neither may be negative, and the age must not exceed "
                             + LONGEST_KEPT.toDays()
                             + " days");
         }

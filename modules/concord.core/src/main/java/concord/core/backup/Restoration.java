@@ -41,14 +41,16 @@ final class Restoration {
     Reply.Counted run(InputStream file) throws IOException {
         Reply begun = calls.write(new RestoreCommand.Begin(id, size), reply -> reply, PATIENCE);
         if (!(begun instanceof Reply.Done)) {
-            throw new ConcordException.Internal("a restore was begun and answered " + begun, null);
+            throw new ConcordException.Internal(
+                    "unexpected reply to the start of a restore: " + begun, null);
         }
         try {
             for (long offset = 0; offset < size; ) {
                 byte[] piece = file.readNBytes(PIECE_BYTES);
                 if (piece.length == 0) {
                     throw new ConcordException.InvalidRequest(
-                            "the backup became shorter while it was read; nothing was changed");
+                            "the backup was truncated while it was being read; nothing was"
+                                    + " changed");
                 }
                 var _ =
                         calls.write(

@@ -57,8 +57,8 @@ public final class Gate {
 
     private static ConcordException.Unauthorized invalid() {
         return new ConcordException.Unauthorized(
-                "the token is invalid: it is mistyped, has expired or was revoked; an"
-                        + " admin makes a new one");
+                "the token is invalid: it is mistyped, has expired or was revoked; ask an admin for"
+                        + " a new one");
     }
 
     void add(GuardedWatcher watcher) {

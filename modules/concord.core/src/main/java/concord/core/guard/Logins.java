@@ -79,7 +79,7 @@ public record Logins(
 
     private static ConcordException.Unauthorized missing() {
         return new ConcordException.Unauthorized(
-                "there is no token, and this server wants one (auth.enabled is on): send it as"
+                "there is no token, and this server requires one (auth.enabled is on): send it as"
                         + " 'Authorization: Bearer ccd_…'");
     }
 

@@ -71,8 +71,8 @@ public final class RootToken implements AutoCloseable {
             throw new ConcordException.OpenFailed(
                     "CONCORD_ROOT_TOKEN has "
                             + secret.length()
-                            + " characters; it must have 32 to 256 visible ones of ASCII and be"
-                            + " hard to guess, such as what 'openssl rand -hex 32' prints");
+                            + " characters; it must have 32 to 256 visible ASCII characters and be"
+                            + " hard to guess, such as the output of 'openssl rand -hex 32'");
         }
     }
 
@@ -117,8 +117,8 @@ public final class RootToken implements AutoCloseable {
     private void make() throws InterruptedException {
         if (given.isEmpty() && file.isEmpty()) {
             throw new ConcordException.NotFound(
-                    "there is no CONCORD_ROOT_TOKEN, and a store in memory has no file to write"
-                            + " one to");
+                    "CONCORD_ROOT_TOKEN is not set, and an in-memory store has no directory to"
+                            + " write a root token to");
         }
         // The file is durable before the token counts: a crash between loses no token.
         String secret = given.orElseGet(() -> file.orElseThrow().prepared(LocalTokens::newSecret));

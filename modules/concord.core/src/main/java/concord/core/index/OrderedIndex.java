@@ -78,7 +78,7 @@ public final class OrderedIndex<T extends Ordered> {
         int index = leaf.position(order, false);
         int count = leaf.count();
         if (leaf.has(order, index)) {
-            throw new IllegalStateException("there is such an element");
+            throw new IllegalStateException("duplicate element");
         }
         Leaf<T> more = leaf.with(index, element);
         if (count < Leaf.MAX) {

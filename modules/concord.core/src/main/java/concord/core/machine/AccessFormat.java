@@ -60,7 +60,7 @@ final class AccessFormat {
             AccessRole role = new AccessRole(readText(in), readGrants(in));
             boolean inOrder = roles.isEmpty() || roles.lastKey().compareTo(role.name()) < 0;
             if (!inOrder || AccessRole.isBuiltIn(role.name())) {
-                throw new ConcordException.Damaged("roles that cannot be, or are out of order");
+                throw new ConcordException.Damaged("roles are invalid or out of order");
             }
             roles.put(role.name(), role);
         }

@@ -118,7 +118,7 @@ public final class AccessTable {
         for (String name : token.roles()) {
             AccessRole role = role(name);
             if (role == null) {
-                throw new ConcordException.Damaged("a token has a role that is not there");
+                throw new ConcordException.Damaged("a token refers to an unknown role");
             }
             grants.addAll(role.grants());
         }

@@ -131,11 +131,11 @@ public final class BackupFormat {
         byte[] stateHash = exactly(in, HASH_BYTES);
         byte[] expected = sum.digest();
         if (!Arrays.equals(exactly(in, HASH_BYTES), expected)) {
-            throw new ConcordException.Damaged("its SHA-256 is not that of its bytes");
+            throw new ConcordException.Damaged("its SHA-256 does not match its content");
         }
         long bytes = in.count;
         if (in.read() >= 0) {
-            throw new ConcordException.Damaged("more follows the end of the backup");
+            throw new ConcordException.Damaged("unexpected data after the end of the backup");
         }
         return new Whole(about, bytes, HexFormat.of().formatHex(stateHash));
     }
@@ -145,7 +145,7 @@ public final class BackupFormat {
     /// @throws ConcordException.Damaged when it is none, or of a version that is not known
     public static About readAbout(InputStream source) throws IOException {
         if (!Arrays.equals(source.readNBytes(MAGIC.length), MAGIC)) {
-            throw new ConcordException.Damaged("it is not a backup of Concord");
+            throw new ConcordException.Damaged("it is not a Concord backup");
         }
         DataInputStream in = new DataInputStream(source);
         try {
@@ -156,11 +156,11 @@ public final class BackupFormat {
                                 + version
                                 + "; this version of Concord reads "
                                 + VERSION
-                                + ": use a version that knows it");
+                                + ": use a version that supports it");
             }
             int length = in.readInt();
             if (length < 0 || length > ABOUT_MAX_BYTES) {
-                throw new ConcordException.Damaged("what it says of itself cannot be");
+                throw new ConcordException.Damaged("its metadata has an invalid length");
             }
             return about(exactly(in, length));
         } catch (EOFException e) {
@@ -214,8 +214,7 @@ public final class BackupFormat {
                     Instant.parse(fields.required("log_time").asText()),
                     fields.required("keys").asLong());
         } catch (IllegalArgumentException | DateTimeException | ConcordException.InvalidRequest e) {
-            throw new ConcordException.Damaged(
-                    "what it says of itself cannot be read: " + e.getMessage());
+            throw new ConcordException.Damaged("its metadata cannot be read: " + e.getMessage());
         }
     }
 

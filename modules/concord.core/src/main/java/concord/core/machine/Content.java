@@ -163,7 +163,7 @@ final class Content implements SnapshotSection {
         long floor = in.readLong();
         long floorTime = in.readLong();
         if (floor < 0 || floor > progress.revision() || floorTime > progress.time()) {
-            throw new ConcordException.Damaged("the history does not fit the revision");
+            throw new ConcordException.Damaged("the history is inconsistent with the revision");
         }
         history.start(floor, floorTime);
         loadEntries(floor, in);
@@ -188,7 +188,7 @@ final class Content implements SnapshotSection {
             before = key;
             Version version = readContent(in, null);
             if (version.modRevision > floor) {
-                throw new ConcordException.Damaged("the revisions of a key do not fit");
+                throw new ConcordException.Damaged("the revisions of a key are inconsistent");
             }
             entries.add(key, version);
         }
@@ -197,7 +197,7 @@ final class Content implements SnapshotSection {
     private static byte readKind(DataInput in, byte highest) throws IOException {
         byte kind = in.readByte();
         if (kind < 0 || kind > highest) {
-            throw new ConcordException.Damaged("an entry or a change of kind " + kind);
+            throw new ConcordException.Damaged("unknown kind of entry or change: " + kind);
         }
         return kind;
     }
@@ -211,7 +211,7 @@ final class Content implements SnapshotSection {
         long modRevision = in.readLong();
         long version = in.readLong();
         if (createRevision < 1 || modRevision < createRevision || version < 1) {
-            throw new ConcordException.Damaged("the revisions of a key do not fit");
+            throw new ConcordException.Damaged("the revisions of a key are inconsistent");
         }
         long expiresAt = Version.NEVER;
         long lease = 0;
@@ -224,7 +224,7 @@ final class Content implements SnapshotSection {
                 || lifetime > MORTAL
                 || lease < 0
                 || (lifetime == MORTAL && expiresAt == Version.NEVER && lease == 0)) {
-            throw new ConcordException.Damaged("a lifetime that cannot be");
+            throw new ConcordException.Damaged("invalid lifetime");
         }
         StoredValue value = readValue(in);
         return Version.of(value, createRevision, modRevision, version, expiresAt, lease, older);
@@ -271,7 +271,8 @@ final class Content implements SnapshotSection {
                     case PUT -> {
                         Version put = readContent(in, head);
                         if (put.modRevision != revision) {
-                            throw new ConcordException.Damaged("the revisions of a key do not fit");
+                            throw new ConcordException.Damaged(
+                                    "the revisions of a key are inconsistent");
                         }
                         yield put;
                     }
@@ -288,7 +289,8 @@ final class Content implements SnapshotSection {
                         }
                         yield Version.absent(revision, kind == EXPIRE, head);
                     }
-                    default -> throw new ConcordException.Damaged("a change of kind " + kind);
+                    default ->
+                            throw new ConcordException.Damaged("unknown kind of change: " + kind);
                 };
         if (chain == null) {
             return entries.add(key, version);

@@ -219,7 +219,7 @@ final class IdempotencyRecords implements SnapshotSection {
     public void load(DataInput in) throws IOException {
         int count = in.readInt();
         if (count < 0) {
-            throw new ConcordException.Damaged("a negative count of answers");
+            throw new ConcordException.Damaged("a negative count of idempotency records");
         }
         Map<String, Answer> known = answers;
         for (int i = 0; i < count; i++) {
@@ -230,7 +230,7 @@ final class IdempotencyRecords implements SnapshotSection {
             ByteBuffer encoded = ByteBuffer.wrap(reply);
             Codec.readReply(encoded);
             if (encoded.hasRemaining() || known.containsKey(key)) {
-                throw new ConcordException.Damaged("an answer that cannot be");
+                throw new ConcordException.Damaged("corrupt idempotency record");
             }
             add(new Answer(key, time, fingerprint, reply));
         }

@@ -273,10 +273,10 @@ final class IndexSet implements SnapshotSection {
                     index.built(StoredKey.of(built));
                 }
                 if (complete && built.length > 0) {
-                    throw new ConcordException.Damaged("an index that is complete is being built");
+                    throw new ConcordException.Damaged("a complete index has a build position");
                 }
             } catch (ConcordException.InvalidRequest e) {
-                throw new ConcordException.Damaged("an index that cannot be: " + e.getMessage());
+                throw new ConcordException.Damaged("invalid index: " + e.getMessage());
             }
         }
         note();

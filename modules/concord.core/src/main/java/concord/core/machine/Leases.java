@@ -151,7 +151,7 @@ final class Leases implements SnapshotSection {
             long ttlMillis = in.readLong();
             long expiresAt = in.readLong();
             if (id <= before || ttlMillis < 1 || ttlMillis > Lifetime.LONGEST_TTL.toMillis()) {
-                throw new ConcordException.Damaged("a lease that cannot be");
+                throw new ConcordException.Damaged("invalid lease");
             }
             before = id;
             put(id, ttlMillis, expiresAt);

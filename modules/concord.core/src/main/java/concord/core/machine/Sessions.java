@@ -89,7 +89,7 @@ final class Sessions implements SnapshotSection {
             String node = SnapshotFormat.readText(in, in.readUnsignedByte());
             Last last = new Last(in.readLong(), in.readLong());
             if (node.isEmpty() || last.sequence < 1 || nodes.put(node, last) != null) {
-                throw new ConcordException.Damaged("a session that cannot be");
+                throw new ConcordException.Damaged("invalid session");
             }
         }
     }

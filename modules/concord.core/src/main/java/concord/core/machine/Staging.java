@@ -172,12 +172,12 @@ final class Staging implements SnapshotSection {
         for (int i = 0; i < count; i++) {
             StoredValue piece = Content.readValue(in);
             if (piece.isJson() || piece.length() > RestoreCommand.PIECE_MAX_BYTES) {
-                throw new ConcordException.Damaged("a piece of a backup that cannot be");
+                throw new ConcordException.Damaged("invalid backup chunk");
             }
             keep(piece);
         }
         if (count < 0 || size < 0 || size > MAX_BYTES || received > size) {
-            throw new ConcordException.Damaged("a restore that cannot be");
+            throw new ConcordException.Damaged("invalid restore state");
         }
     }
 }

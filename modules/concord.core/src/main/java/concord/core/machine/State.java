@@ -53,7 +53,7 @@ final class State {
             Chain chain = chains.next();
             Version head = chain.head();
             if (head.lease() != 0 && leases.get(head.lease()) == null) {
-                throw new ConcordException.Damaged("a key belongs to a lease that is not there");
+                throw new ConcordException.Damaged("a key belongs to an unknown lease");
             }
             leases.changed(chain, null, head);
             for (SecondaryIndex index : indexes.all()) {
@@ -74,7 +74,7 @@ final class State {
         file.read(image -> SnapshotFormat.read(image, fresh.parts(), format));
         fresh.format = format;
         if (fresh.history.floor() != fresh.progress.revision() || !fresh.staging.isEmpty()) {
-            throw new ConcordException.Damaged("the image of a backup with history");
+            throw new ConcordException.Damaged("the backup image contains history");
         }
         fresh.prolong(Math.subtractExact(progress.time(), fresh.progress.time()));
         long revision = Math.max(progress.revision(), fresh.progress.revision()) + 1;

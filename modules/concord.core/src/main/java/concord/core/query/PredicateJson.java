@@ -35,7 +35,7 @@ public final class PredicateJson {
     public static void checkDepth(List<Predicate> inner) {
         if (depthOver(inner) > Predicate.MAX_DEPTH) {
             throw new ConcordException.InvalidRequest(
-                    "where is deeper than " + Predicate.MAX_DEPTH + " predicates in each other");
+                    "where is nested deeper than " + Predicate.MAX_DEPTH + " predicates");
         }
     }
 
@@ -95,7 +95,8 @@ public final class PredicateJson {
 
     private static Comparison comparison(String sign, String path) {
         return Comparison.ofSign(sign)
-                .orElseThrow(() -> refused(path, "'op' is '" + sign + "'; there are " + OPERATORS));
+                .orElseThrow(() ->
+                        refused(path, "'op' is '" + sign + "'; there are " + OPERATORS));
     }
 
     private static List<Predicate> list(JsonNode tree, String path) {
@@ -112,7 +113,7 @@ public final class PredicateJson {
     private static String text(JsonNode tree, String name, String path) {
         JsonNode text = tree.get(name);
         if (text == null || !text.isTextual()) {
-            throw refused(path, "'" + name + "' has to be a text");
+            throw refused(path, "'" + name + "' has to be a string");
         }
         return text.textValue();
     }

@@ -86,7 +86,7 @@ public final class QueryJson {
     private static Optional<String> text(JsonNode tree, String name) {
         JsonNode text = tree.get(name);
         if (text != null && !text.isTextual()) {
-            throw PredicateJson.refused(name, "it has to be a text");
+            throw PredicateJson.refused(name, "it has to be a string");
         }
         return Optional.ofNullable(text).map(JsonNode::textValue);
     }
@@ -145,6 +145,8 @@ public final class QueryJson {
         return key.text()
                 .orElseThrow(() ->
                         new ConcordException.InvalidRequest(
-                                "key " + key + " is not text and cannot stand in JSON"));
+                                "key "
+                                        + key
+                                        + " is not valid UTF-8 and cannot be written as JSON"));
     }
 }

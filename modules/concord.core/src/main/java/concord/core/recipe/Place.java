@@ -136,7 +136,7 @@ final class Place implements AutoCloseable {
                             .toList();
             if (page.entries().stream().noneMatch(entry -> entry.key().equals(key))) {
                 throw new ConcordException.NotFound(
-                        "the place at '" + key + "' has expired while it waited");
+                        "the queue entry '" + key + "' expired while waiting");
             }
             if (ahead.size() < queue.permits) {
                 return true;

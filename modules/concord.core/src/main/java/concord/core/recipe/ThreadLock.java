@@ -105,14 +105,14 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
         threads.unlock();
         if (lost) {
             throw new IllegalStateException(
-                    "the lock was lost before it was unlocked, because no server answered for its"
-                            + " time to live: another may have had it meanwhile");
+                    "the lock was lost before it was unlocked, because no server answered within"
+                            + " its TTL: another process may have held it since");
         }
     }
 
     /// Not possible: whoever waits here would have to be woken by another process.
     @Override
     public Condition newCondition() {
-        throw new UnsupportedOperationException("a lock between processes has no conditions");
+        throw new UnsupportedOperationException("a distributed lock does not support conditions");
     }
 }

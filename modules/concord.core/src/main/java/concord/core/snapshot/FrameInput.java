@@ -46,7 +46,7 @@ public final class FrameInput extends InputStream {
     /// Checks that the end has been reached and is right.
     public void finish() throws IOException {
         if (fill()) {
-            throw new ConcordException.Damaged("more follows the end of the state");
+            throw new ConcordException.Damaged("unexpected data after the end of the state");
         }
     }
 
@@ -64,13 +64,14 @@ public final class FrameInput extends InputStream {
             byte[] end = exactly(Long.BYTES);
             if (FrameOutput.crc(end, 0, end.length) != crc
                     || ByteBuffer.wrap(end).getLong() != total) {
-                throw new ConcordException.Damaged("the end does not fit after byte " + total);
+                throw new ConcordException.Damaged("invalid trailer after byte " + total);
             }
             ended = true;
             return false;
         }
         if (length < 0 || length > FrameOutput.FRAME_BYTES) {
-            throw new ConcordException.Damaged("a frame of " + length + " bytes after " + total);
+            throw new ConcordException.Damaged(
+                    "invalid frame length " + length + " after byte " + total);
         }
         if (source.readNBytes(frame, 0, length) != length) {
             throw cutShort();

@@ -97,7 +97,7 @@ public final class SnapshotFormat {
         } catch (ConcordException.InvalidKey e) {
             throw new ConcordException.Damaged("not a key: " + e.getMessage());
         } catch (ConcordException.InvalidRequest e) {
-            throw new ConcordException.Damaged("what cannot be: " + e.getMessage());
+            throw new ConcordException.Damaged("invalid content: " + e.getMessage());
         }
         frames.finish();
         return Math.max(version - AHEAD_OF_COMMANDS, Machine.FIRST_FORMAT);
@@ -118,7 +118,7 @@ public final class SnapshotFormat {
 
     private static FrameInput frames(InputStream source) throws IOException {
         if (!Arrays.equals(source.readNBytes(MAGIC.length), MAGIC)) {
-            throw new ConcordException.Damaged("not a snapshot of Concord");
+            throw new ConcordException.Damaged("not a Concord snapshot");
         }
         return new FrameInput(source);
     }
@@ -129,11 +129,11 @@ public final class SnapshotFormat {
             throw new ConcordException.Damaged(
                     "the snapshot has format "
                             + version
-                            + "; formats "
+                            + "; this version reads formats "
                             + OLDEST_VERSION
                             + " to "
                             + newest
-                            + " are read here: run a version that knows it, on all members");
+                            + ": run a version that knows it, on all members");
         }
         return version;
     }

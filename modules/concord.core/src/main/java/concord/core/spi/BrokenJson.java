@@ -33,15 +33,15 @@ public final class BrokenJson {
             return "JSON has no comments; leave them out";
         }
         if (message.startsWith("Unexpected character ('`'")) {
-            return "a fence of Markdown is no JSON; leave out the lines with ```";
+            return "a Markdown code fence is not JSON; remove the lines with ```";
         }
         var end = END.matcher(message);
         if (end.matches()) {
-            return "there is a comma too many before '" + end.group(1) + "'";
+            return "there is a trailing comma before '" + end.group(1) + "'";
         }
         var number = NO_NUMBER.matcher(message);
         return number.matches()
-                ? "JSON has no " + number.group(1) + "; a text or null can stand for it"
+                ? "JSON has no " + number.group(1) + "; use a string or null instead"
                 : ADVICE.matcher(message).replaceAll("");
     }
 

@@ -37,15 +37,15 @@ public record MemoryBounds(long storeBytes, long historyBytes) {
     public void check(long heldBytes, long moreBytes) {
         if (heldBytes + moreBytes > storeBytes) {
             throw new ConcordException.Overloaded(
-                    "the store is full: its data take "
+                    "the store is full: its data uses "
                             + heldBytes / MIB
-                            + " MiB of memory, this needs "
+                            + " MiB of memory, this write needs "
                             + (moreBytes + MIB - 1) / MIB
-                            + " more, and "
+                            + " more, and the limit is "
                             + storeBytes / MIB
-                            + " are allowed (limits.store-max-bytes). Nothing was written. Delete"
-                            + " what is not needed, which is always accepted, or give all members"
-                            + " more heap, such as CONCORD_JAVA_OPTS=-Xmx2g");
+                            + " (limits.store-max-bytes). Nothing was written. Delete keys (deletes"
+                            + " are always accepted), or give all members more heap, such as"
+                            + " CONCORD_JAVA_OPTS=-Xmx2g");
         }
     }
 }

@@ -63,7 +63,8 @@ public final class WatchPublisher implements Flow.Publisher<Changes> {
                 while (!cancelled.get()) {
                     demand.acquire();
                     if (refused.get()) {
-                        throw new IllegalArgumentException("a request of no items at all");
+                        throw new IllegalArgumentException(
+                                "the number of requested items must be positive");
                     }
                     if (!cancelled.get()) {
                         subscriber.onNext(watcher.next());

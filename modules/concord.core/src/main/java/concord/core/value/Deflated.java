@@ -31,7 +31,7 @@ final class Deflated {
     static void check(int length, int deflatedLength) {
         if (length <= deflatedLength || length > (long) BEST_RATIO * (deflatedLength + 1L)) {
             throw new ConcordException.Damaged(
-                    deflatedLength + " deflated bytes cannot have been " + length);
+                    deflatedLength + " deflated bytes cannot inflate to " + length);
         }
     }
 
@@ -44,7 +44,8 @@ final class Deflated {
             inflater.setInput(deflated);
             int inflated = inflater.inflate(bytes);
             if (inflated != length || inflater.inflate(new byte[1]) != 0 || !inflater.finished()) {
-                throw new ConcordException.Damaged("a deflated value has another length");
+                throw new ConcordException.Damaged(
+                        "a deflated value does not have its declared length");
             }
             return bytes;
         } catch (DataFormatException e) {

@@ -301,7 +301,7 @@ public final class Json {
     }
 
     private static ConcordException.InvalidRequest halfPair() {
-        return notJson("it has half a surrogate pair, which is no text");
+        return notJson("it has an unpaired surrogate, which is not valid Unicode");
     }
 
     private static ConcordException.InvalidRequest notJson(String why) {

@@ -23,7 +23,8 @@ public record TokenHash(String hex) {
     /// @throws ConcordException.InvalidRequest when it is none
     public TokenHash {
         if (!FORM.matcher(hex).matches()) {
-            throw new ConcordException.InvalidRequest("the hash of a token has 64 digits");
+            throw new ConcordException.InvalidRequest(
+                    "a token hash must have 64 hexadecimal digits");
         }
     }
 

@@ -15,11 +15,11 @@ class BrokenJsonTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"a\":1,}|there is a comma too many before '}'",
-                "[1,]|there is a comma too many before ']'",
-                "```json|a fence of Markdown is no JSON",
+                "{\"a\":1,}|there is a trailing comma before '}'",
+                "[1,]|there is a trailing comma before ']'",
+                "```json|a Markdown code fence is not JSON",
                 "// a|JSON has no comments",
-                "{\"a\":NaN}|JSON has no NaN; a text or null can stand for it",
+                "{\"a\":NaN}|JSON has no NaN; use a string or null instead",
                 "{\"a\" 1}|was expecting a colon",
             })
     void names_the_cause(String text, String message) {

@@ -190,7 +190,7 @@ class BackupsTest {
         var wrong =
                 assertThrows(
                         ConcordException.InvalidRequest.class, () -> backups.restore(made.name()));
-        assertTrue(String.valueOf(wrong.getMessage()).contains("not a backup of Concord"));
+        assertTrue(String.valueOf(wrong.getMessage()).contains("not a Concord backup"));
         assertFalse(backups.list().getFirst().problem().isEmpty());
         assertThrows(
                 ConcordException.InvalidRequest.class,
