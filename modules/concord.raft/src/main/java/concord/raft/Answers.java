@@ -22,7 +22,8 @@ final class Answers {
             throw new ConcordException.Unavailable("interrupted while waiting for " + what, e);
         } catch (TimeoutException e) {
             throw new ConcordException.Unavailable(
-                    what + " took longer than " + limit.toSeconds() + " s; it may yet happen", e);
+                    what + " took longer than " + limit.toSeconds() + " s; it may still complete",
+                    e);
         } catch (ExecutionException e) {
             throw failure(what, e.getCause() == null ? e : e.getCause());
         }
@@ -33,7 +34,8 @@ final class Answers {
         String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
         return said.contains("current configuration") || said.contains("in progress")
                 ? new ConcordException.ConditionFailed(
-                        "another change of the members is under way; look again and retry")
-                : new ConcordException.Unavailable(what + " did not come about: " + said, cause);
+                        "another membership change is in progress; check the members"
+                                + " and retry")
+                : new ConcordException.Unavailable(what + " failed: " + said, cause);
     }
 }

@@ -117,7 +117,10 @@ final class ClusterMaintenance implements AutoCloseable {
         return time(leader, silence)
                 .thenAccept(clock::heard)
                 .exceptionally(e -> {
-                    LOG.log(System.Logger.Level.DEBUG, "the leader tells no time", e);
+                    LOG.log(
+                            System.Logger.Level.DEBUG,
+                            "cannot get the log time from the leader",
+                            e);
                     return null;
                 });
     }
@@ -173,7 +176,7 @@ final class ClusterMaintenance implements AutoCloseable {
                                     if (failure != null) {
                                         silent(peer, reason(failure));
                                     } else if (!isMember) {
-                                        silent(peer, "another member is there");
+                                        silent(peer, "a different member answers at that address");
                                     } else {
                                         heard(peer);
                                     }
@@ -210,7 +213,10 @@ final class ClusterMaintenance implements AutoCloseable {
                     checkStates.run();
                 } catch (RuntimeException e) {
                     if (!closed) {
-                        LOG.log(System.Logger.Level.WARNING, "states could not be compared", e);
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "cannot compare the members' states",
+                                e);
                     }
                 } finally {
                     checking.set(false);

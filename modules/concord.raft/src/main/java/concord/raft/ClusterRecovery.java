@@ -137,9 +137,9 @@ final class ClusterRecovery {
         if (!others.remove(node)) {
             throw new ConcordException.OpenFailed(
                     node
-                            + " is no member of cluster "
+                            + " is no longer a member of cluster "
                             + old
-                            + " any more, whose members are "
+                            + ", whose members are "
                             + list(members)
                             + ": recover one of those");
         }
@@ -154,7 +154,7 @@ final class ClusterRecovery {
             throw new ConcordException.InvalidRequest(
                     "lost is '"
                             + String.join(",", lost)
-                            + "', and the members of cluster "
+                            + "', but the members of cluster "
                             + old
                             + " besides "
                             + node
@@ -162,7 +162,7 @@ final class ClusterRecovery {
                             + list(members)
                             + ": it has to be '"
                             + String.join(",", others)
-                            + "', if all of them are lost for good");
+                            + "', if all of them are permanently lost");
         }
     }
 
@@ -197,8 +197,8 @@ final class ClusterRecovery {
         return new ConcordException.OpenFailed(
                 "data.dir "
                         + root
-                        + " has never been in a cluster: there is nothing to recover; set data.dir"
-                        + " to that of a member");
+                        + " has never been in a cluster: there is nothing to recover; set"
+                        + " data.dir to a member's data directory");
     }
 
     private ConcordException.OpenFailed nothing(ClusterId old) {
@@ -206,7 +206,7 @@ final class ClusterRecovery {
                 node
                         + " has joined cluster "
                         + old
-                        + " and has received nothing of it: recover another member");
+                        + " but has received no data from it: recover another member");
     }
 
     private static ConcordException.OpenFailed failed(Path root, Exception e) {

@@ -81,17 +81,16 @@ final class CommonCapabilities {
             throw new ConcordException.Unavailable(
                     "this needs command format "
                             + format
-                            + ", and "
+                            + ", but support for it is not yet confirmed by "
                             + lacking(format)
-                            + " did not say yet that it reads that. Nothing was written; start"
-                            + " every member with the newest version, or remove it from the"
-                            + " cluster");
+                            + ". Nothing was written; upgrade every member to the newest"
+                            + " version, or remove it from the cluster");
         }
     }
 
     private synchronized String lacking(int format) {
         return members.isEmpty()
-                ? "the others"
+                ? "the other members"
                 : members.stream()
                         .filter(id -> of(id).commandFormat() < format)
                         .sorted()
@@ -106,7 +105,7 @@ final class CommonCapabilities {
                     id
                             + " reads command formats up to "
                             + told.commandFormat()
-                            + ", and this cluster writes "
+                            + ", but this cluster writes "
                             + format
                             + ". Nothing was changed; start "
                             + id

@@ -112,7 +112,8 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
             throw new ConcordException.OpenFailed(
                     "data.dir "
                             + root
-                            + " has logs of several clusters and no note of which it belongs to ("
+                            + " has logs of several clusters and no record of which one it"
+                            + " belongs to ("
                             + groups
                             + "): restore the file 'cluster' from a backup of the directory");
         }
@@ -265,7 +266,8 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
             try {
                 channel.close();
             } catch (IOException e) {
-                System.getLogger("concord").log(System.Logger.Level.DEBUG, "closing the lock", e);
+                System.getLogger("concord")
+                        .log(System.Logger.Level.DEBUG, "cannot close the lock file", e);
             }
         }
     }

@@ -55,8 +55,8 @@ final class DiskGuard {
                 + directory
                 + " has less than "
                 + room.reserveBytes()
-                + " bytes free (limits.disk-reserve). Nothing was written; free some space on it,"
-                + " or delete keys, and writes are accepted again";
+                + " bytes free (limits.disk-reserve). Nothing was written; free some disk space"
+                + " or delete keys, and writes will be accepted again";
     }
 
     /// Looks at the disk. Called in short intervals by one thread.

@@ -55,7 +55,7 @@ final class FormatFile {
                                 + name
                                 + " '"
                                 + theirsValue
-                                + "', and "
+                                + "', but "
                                 + name
                                 + " is '"
                                 + ours.get(name)

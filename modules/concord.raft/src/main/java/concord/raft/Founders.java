@@ -111,7 +111,7 @@ final class Founders {
             throw new ConcordException.OpenFailed(
                     "the file "
                             + file
-                            + ", which keeps who the members are, cannot be read ("
+                            + ", which stores the cluster's membership, cannot be read ("
                             + e.getMessage()
                             + "). Nothing was changed. Check the disk. "
                             + Remedy.REBUILD,
@@ -142,7 +142,7 @@ final class Founders {
                         .setConfigurationEntry(configuration)
                         .build());
         if (storage.readRaftConfiguration() == null) {
-            throw new IOException("the members could not be written into " + storage);
+            throw new IOException("cannot write the membership to " + storage);
         }
     }
 }

@@ -227,7 +227,9 @@ final class GroupCommitter {
                     isUnwritten
                             ? new ConcordException.ValueTooLarge(why + ". Nothing was written")
                             : new ConcordException.Unavailable(
-                                    why + ", but another leader may have taken it: read the key");
+                                    why
+                                            + ", but another leader may have accepted it: read"
+                                            + " the key to find out");
             completer.execute(() -> proposals.forEach(proposal -> proposal.fail(failure)));
         }
     }
@@ -243,8 +245,9 @@ final class GroupCommitter {
         }
         var failure =
                 new ConcordException.Unavailable(
-                        "the write took effect, but this member had fallen behind and learned it"
-                                + " from a snapshot, without the answer: read the key to find out");
+                        "the write took effect, but its result is unknown because"
+                                + " this member caught up from a snapshot: read the key to find"
+                                + " out");
         taken.forEach(batch -> failed(batch, failure));
     }
 
@@ -384,7 +387,7 @@ final class GroupCommitter {
         }
         var unknown =
                 new ConcordException.Unavailable(
-                        why + "; a write under way may or may not have taken effect");
+                        why + "; a write in progress may or may not have taken effect");
         var known = new ConcordException.Unavailable(why + "; nothing was written");
         out.forEach(batch -> failed(batch, unknown));
         unsent.forEach(batch -> failed(batch, known));

@@ -78,9 +78,9 @@ final class GroupFiles {
         return new ConcordException.OpenFailed(
                 "the log of this member is missing: "
                         + what
-                        + " was there. The member must not vote without what it has acknowledged,"
-                        + " and nothing was changed. Is the disk mounted, and all of data.dir"
-                        + " there? If the log is lost: "
+                        + " no longer exists. A member must not vote without the entries it has"
+                        + " acknowledged; nothing was changed. Check that the disk is mounted"
+                        + " and data.dir is complete. If the log is lost: "
                         + Remedy.REBUILD);
     }
 }

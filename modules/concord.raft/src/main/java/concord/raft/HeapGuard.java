@@ -52,11 +52,13 @@ final class HeapGuard implements AutoCloseable {
                     Admission.Guard.HEAP,
                     Admission.Refused.GROWTH,
                     () -> new ConcordException.Overloaded(why));
-            LOG.log(System.Logger.Level.WARNING, "Refusing what adds data: " + why);
+            LOG.log(System.Logger.Level.WARNING, "Rejecting writes that add data: " + why);
         } else if (full != null && !left.isAbove(FREE_PERCENT)) {
             full = null;
             pending.resume(Admission.Guard.HEAP);
-            LOG.log(System.Logger.Level.INFO, "The heap has room: accepting all writes again.");
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Heap usage has dropped: accepting all writes again.");
         }
     }
 
@@ -65,8 +67,9 @@ final class HeapGuard implements AutoCloseable {
                 + bytes / MIB
                 + " of "
                 + HeapUse.maxBytes() / MIB
-                + " MiB are in use. Nothing was written or begun. Delete what is not needed, which is"
-                + " always accepted, close watches, or give the member more heap, such as CONCORD_JAVA_OPTS=-Xmx2g";
+                + " MiB are in use. Nothing was written or started. Delete unneeded keys"
+                + " (deletes are always accepted), close watches, or give the member more heap,"
+                + " such as CONCORD_JAVA_OPTS=-Xmx2g";
     }
 
     /// @throws ConcordException.Overloaded while the heap is full

@@ -84,7 +84,8 @@ record LogEntry(
     /// @throws ConcordException.Damaged when it is not one of a known version
     static LogEntry read(ByteBuffer entry) {
         if (entry.remaining() < FLAGS_OFFSET) {
-            throw new ConcordException.Damaged("a log entry of " + entry.remaining() + " bytes");
+            throw new ConcordException.Damaged(
+                    "truncated log entry of " + entry.remaining() + " bytes");
         }
         byte version = entry.get();
         if (version < OLDEST_VERSION || version > VERSION) {
@@ -95,7 +96,7 @@ record LogEntry(
                             + OLDEST_VERSION
                             + " to "
                             + VERSION
-                            + ": run a version that knows it");
+                            + ": run a version that supports it");
         }
         int format = Byte.toUnsignedInt(entry.get());
         long time = entry.getLong();

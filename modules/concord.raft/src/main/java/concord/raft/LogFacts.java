@@ -56,7 +56,7 @@ final class LogFacts implements AutoCloseable {
         try {
             synced.note(log().getFlushIndex());
         } catch (IOException | IllegalStateException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the member starts or is being closed", e);
+            LOG.log(System.Logger.Level.DEBUG, "the member is starting or closing", e);
         }
     }
 

@@ -135,7 +135,7 @@ final class LogMachine extends BaseStateMachine
             DataDirectory.force(received.group());
             @Nullable TermIndex at = load();
             if (at == null) {
-                throw new IOException("it is not there");
+                throw new IOException("the snapshot file is missing");
             }
             getLifeCycle().startAndTransition(() -> {});
             isLoading = false;
@@ -159,7 +159,7 @@ final class LogMachine extends BaseStateMachine
         try {
             received.delete(transfers);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "parts of snapshots cannot be deleted", e);
+            LOG.log(System.Logger.Level.WARNING, "cannot delete partially received snapshots", e);
         }
     }
 
@@ -233,10 +233,10 @@ final class LogMachine extends BaseStateMachine
                                 LogEntry.read(ByteBuffer.wrap(entry)).origin(),
                                 "the request has "
                                         + entry.length
-                                        + " bytes, and every member takes at most "
+                                        + " bytes, but the cluster accepts at most "
                                         + most
                                         + ": the smallest limits.value-max-bytes of all members"
-                                        + " counts"));
+                                        + " applies"));
     }
 
     @Override
@@ -287,7 +287,7 @@ final class LogMachine extends BaseStateMachine
                             + at
                             + " could not be applied ("
                             + e.getMessage()
-                            + "). Nothing more is applied, so that the data stays as it is; please"
+                            + "). No further entries are applied, to protect the data; please"
                             + " report this with the log",
                     e);
             // Whoever closes Ratis waits for this thread, and would for ever if it failed.

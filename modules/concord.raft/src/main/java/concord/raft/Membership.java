@@ -114,7 +114,7 @@ final class Membership {
         invite(peer);
         List<RaftPeer> after = new ArrayList<>(before);
         after.add(RaftMember.raftPeer(peer));
-        Answers.await(raft.change(before, after), CHANGE_LIMIT, "the change of the members");
+        Answers.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
     }
 
     /// Refuses one member too many. Where another is to go there may be one more for a while: at no
@@ -161,7 +161,7 @@ final class Membership {
                                             .put("name", name)),
                             CALL_LIMIT),
                     CALL_LIMIT.plusSeconds(1),
-                    "the new member's consent");
+                    "the join request to the new member");
             awaitJoined(peer);
         }
     }
@@ -171,7 +171,7 @@ final class Membership {
                 Answers.await(
                         links.ask(peer.address(), PeerCall.HELLO, new byte[0], CALL_LIMIT),
                         CALL_LIMIT.plusSeconds(1),
-                        "the new member's introduction"));
+                        "the handshake with the new member"));
     }
 
     private Introduction greet(Peer peer) {
@@ -186,9 +186,9 @@ final class Membership {
                                     + peer.address()
                                     + ", and nothing was changed; start "
                                     + peer.id()
-                                    + " with an empty data.dir and see that "
+                                    + " with an empty data.dir and check that "
                                     + node
-                                    + " reaches that address: "
+                                    + " can reach that address: "
                                     + e.getMessage(),
                             e);
                 }
@@ -204,7 +204,7 @@ final class Membership {
                 return;
             }
             if (System.nanoTime() > end) {
-                throw new ConcordException.Unavailable(peer + " does not join");
+                throw new ConcordException.Unavailable(peer + " did not join in time");
             }
             LockSupport.parkNanos(20_000_000);
         }
@@ -218,7 +218,7 @@ final class Membership {
         }
         List<RaftPeer> after =
                 before.stream().filter(peer -> !peer.getId().toString().equals(id)).toList();
-        Answers.await(raft.change(before, after), CHANGE_LIMIT, "the change of the members");
+        Answers.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
     }
 
     /// Hands over, for this member is to be removed.
@@ -232,7 +232,7 @@ final class Membership {
                                         : new ConcordException.Unavailable(
                                                 "no other member answers "
                                                         + node
-                                                        + ", so none can lead when it is removed;"
+                                                        + ", so none can take over as leader;"
                                                         + " nothing was changed")));
     }
 
@@ -262,7 +262,7 @@ final class Membership {
                 Answers.await(
                         raft.append(LogEntry.check(common.now().commandFormat())),
                         CHECK_LIMIT,
-                        "the point at which states are compared");
+                        "the log entry for the state comparison");
         byte[] question = Long.toString(index).getBytes(StandardCharsets.US_ASCII);
         Map<String, CompletableFuture<String>> answers = new TreeMap<>();
         for (RaftPeer each : voters()) {
@@ -291,7 +291,7 @@ final class Membership {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException | TimeoutException e) {
                 System.getLogger("concord.raft")
-                        .log(System.Logger.Level.INFO, "no state hash of " + id, e);
+                        .log(System.Logger.Level.INFO, "cannot get the state hash of " + id, e);
             }
         });
         Cluster.StateHashes states = new Cluster.StateHashes(index, hashes);
@@ -343,7 +343,7 @@ final class Membership {
                 ObjectNode hashes = answer.putObject("hashes");
                 states.hashes().forEach(hashes::put);
             }
-            default -> throw new ConcordException.InvalidRequest("there is no such request");
+            default -> throw new ConcordException.InvalidRequest("unknown membership request");
         }
         return answer;
     }

@@ -71,8 +71,9 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
             throw new ConcordException.OpenFailed(
                     "raft.host is "
                             + listens.host()
-                            + ", to which no member can connect; set raft.advertise to where the other"
-                            + " members reach this one, such as 10.0.0.1:7000");
+                            + ", to which no member can connect; set raft.advertise to the"
+                            + " address at which the other members reach this one, such as"
+                            + " 10.0.0.1:7000");
         }
         return new Peer(node, listens);
     }
@@ -90,9 +91,10 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
         return members.map(it -> it.peers().size())
                 .orElseThrow(() ->
                         new ConcordException.OpenFailed(
-                                "cluster.bootstrap-expect has to say how many members form the"
-                                        + " cluster, when cluster.discovery finds them; the same"
-                                        + " number on all of them"));
+                                "cluster.bootstrap-expect is required when"
+                                        + " cluster.discovery is dns or multicast; set it to"
+                                        + " the number of members that form the cluster, the"
+                                        + " same on all of them"));
     }
 
     Discovery discovery(Surroundings surroundings) {
@@ -102,8 +104,8 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
                 String dnsName = settings.get(RaftSettings.DNS_NAME);
                 if (dnsName.isEmpty()) {
                     throw new ConcordException.OpenFailed(
-                            "cluster.discovery is dns; set cluster.dns-name to a name whose"
-                                    + " addresses are those of all members");
+                            "cluster.discovery is dns; set cluster.dns-name to a name"
+                                    + " that resolves to the addresses of all members");
                 }
                 yield DnsDiscovery.of(dnsName, settings.get(RaftSettings.PORT));
             }
@@ -132,7 +134,8 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
                             + port
                             + " ("
                             + e.getMessage()
-                            + "): choose another raft.host or raft.port, or stop what has it",
+                            + "): choose another raft.host or raft.port, or stop the process"
+                            + " that uses the port",
                     e);
         }
     }

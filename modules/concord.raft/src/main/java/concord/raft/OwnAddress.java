@@ -36,8 +36,9 @@ final class OwnAddress {
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final String OLDER_LEADER =
-            "the leader runs an older version of Concord, which cannot change that: start this"
-                    + " member at its old address until the others are upgraded";
+            "the leader runs an older version of Concord, which cannot change a"
+                    + " member's address: start this member at its old address until the others"
+                    + " are upgraded";
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
 
     /// What came of telling the others.
@@ -190,7 +191,7 @@ final class OwnAddress {
                                     problem.isEmpty() ? "" : problem + advice(),
                                     answer.path("leads").asBoolean()));
         } catch (CompletionException | ConcordException e) {
-            LOG.log(System.Logger.Level.DEBUG, "not told where this member is", e);
+            LOG.log(System.Logger.Level.DEBUG, "cannot announce this member's address", e);
             return Optional.empty();
         }
     }
@@ -198,7 +199,8 @@ final class OwnAddress {
     private String advice() {
         return ": correct "
                 + setting
-                + ", or see that it leads to where this member listens (raft.host and raft.port)";
+                + ", or check that it routes to this member's listen address (raft.host and"
+                + " raft.port)";
     }
 
     /// Answers another member that says where it is.
@@ -225,7 +227,7 @@ final class OwnAddress {
 
     private String problem(Peer peer, byte[] answer, Throwable failure) {
         if (failure != null) {
-            return self.id() + " reaches nobody there (" + failure.getMessage() + ")";
+            return self.id() + " cannot reach that address (" + failure.getMessage() + ")";
         }
         Introduction other = Introduction.read(answer);
         return other.node().equals(peer.id())
@@ -250,10 +252,13 @@ final class OwnAddress {
                                 if (failure == null) {
                                     LOG.log(
                                             System.Logger.Level.INFO,
-                                            "Members have moved: {0}.",
+                                            "Member addresses changed: {0}.",
                                             addresses(next));
                                 } else {
-                                    LOG.log(System.Logger.Level.DEBUG, "not changed", failure);
+                                    LOG.log(
+                                            System.Logger.Level.DEBUG,
+                                            "cannot update member addresses",
+                                            failure);
                                 }
                             });
         }

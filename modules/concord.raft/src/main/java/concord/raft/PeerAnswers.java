@@ -70,7 +70,7 @@ final class PeerAnswers implements PeerService.Answers {
                     member.check()
                             .of(Long.parseLong(text(request.content())))
                             .thenApply(hash -> hash.getBytes(StandardCharsets.US_ASCII));
-            case PROPOSE -> throw new IllegalArgumentException("entries come in a stream");
+            case PROPOSE -> throw new IllegalArgumentException("entries must be sent on a stream");
         };
     }
 
@@ -110,7 +110,7 @@ final class PeerAnswers implements PeerService.Answers {
         return term > 0
                 ? done(number(term))
                 : CompletableFuture.failedFuture(
-                        new IllegalStateException(node + " is in no term yet"));
+                        new IllegalStateException(node + " has no term yet"));
     }
 
     /// A member that has not heard it says so: its wall clock is no answer.
@@ -118,7 +118,7 @@ final class PeerAnswers implements PeerService.Answers {
         return member.clock().isKnown()
                 ? done(number(member.clock().now()))
                 : CompletableFuture.failedFuture(
-                        new IllegalStateException(node + " does not know log time"));
+                        new IllegalStateException(node + " does not know the log time"));
     }
 
     private CompletionStage<byte[]> readIndex(Request request) {
@@ -177,7 +177,7 @@ final class PeerAnswers implements PeerService.Answers {
     @Override
     public void propose(Request entry, Consumer<Throwable> broken) {
         if (!isOfThisCluster(entry) || network.leads().isEmpty()) {
-            broken.accept(new IllegalStateException(node + " does not lead"));
+            broken.accept(new IllegalStateException(node + " is not the leader"));
         } else {
             followers.waits(entry.from());
             if (!entry.traces().isEmpty()) {
@@ -193,7 +193,8 @@ final class PeerAnswers implements PeerService.Answers {
     }
 
     private CompletionStage<byte[]> notLeader() {
-        return CompletableFuture.failedFuture(new IllegalStateException(node + " does not lead"));
+        return CompletableFuture.failedFuture(
+                new IllegalStateException(node + " is not the leader"));
     }
 
     private static byte[] number(long number) {

@@ -224,8 +224,8 @@ final class PeerNetwork extends RaftMode {
                 });
         LOG.log(
                 System.Logger.Level.WARNING,
-                "Member {0} is open without a leader: it serves eventual reads until a majority of"
-                        + " the members is there.",
+                "Member {0} started without a leader: it serves only eventual reads"
+                        + " until a majority of the members is reachable.",
                 self.id());
     }
 
@@ -293,10 +293,7 @@ final class PeerNetwork extends RaftMode {
                                 .orElse(RaftEngine.NO_LEADER))
                 : care.silence(leader.get())
                         .map(why ->
-                                "this member does not reach the leader "
-                                        + leader.get()
-                                        + ": "
-                                        + why);
+                                "this member cannot reach the leader " + leader.get() + ": " + why);
     }
 
     /// The member from which entries come. It may not be reached from here.
@@ -328,7 +325,7 @@ final class PeerNetwork extends RaftMode {
     Cluster cluster() {
         RaftCluster now = cluster;
         if (now == null) {
-            throw new ConcordException.Unavailable("this member is in no cluster yet");
+            throw new ConcordException.Unavailable("this member has not joined a cluster yet");
         }
         return now;
     }

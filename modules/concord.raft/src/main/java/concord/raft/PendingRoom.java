@@ -37,9 +37,9 @@ final class PendingRoom {
             if (left <= 0) {
                 throw new ConcordException.Overloaded(
                         bytes
-                                + " bytes wait to be committed; at most "
+                                + " bytes are waiting to be committed; the limit is "
                                 + maxBytes
-                                + " may (limits.pending-max-bytes). Nothing was written: try again"
+                                + " (limits.pending-max-bytes). Nothing was written: try again"
                                 + " after a pause");
             }
             left = awaitChange(left);
@@ -56,7 +56,9 @@ final class PendingRoom {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConcordException.Unavailable(
-                    "interrupted while waiting for room; nothing was written", e);
+                    "interrupted while waiting for pending writes to drain; nothing"
+                            + " was written",
+                    e);
         } finally {
             waiting--;
         }

@@ -118,7 +118,8 @@ final class RaftCluster implements Cluster {
             }
             if (waited > QUICK.toNanos()) {
                 throw new ConcordException.Unavailable(
-                        "there is no leader to show or change the members; nothing was changed");
+                        "there is no leader to list or change the members; nothing"
+                                + " was changed");
             }
             LockSupport.parkNanos(PAUSE_NANOS);
             waited += PAUSE_NANOS;
@@ -151,14 +152,15 @@ final class RaftCluster implements Cluster {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConcordException.Unavailable(
-                    "interrupted while the leader shows or changes the members", e);
+                    "interrupted while waiting for the leader to list or change the" + " members",
+                    e);
         } catch (ExecutionException | TimeoutException e) {
             throw new ConcordException.Unavailable(
                     "the leader "
                             + leader.get()
-                            + " did not answer whether the members were changed ("
+                            + " did not confirm whether the membership changed ("
                             + e.getMessage()
-                            + "): look at the members",
+                            + "): list the members to find out",
                     e);
         }
     }

@@ -325,7 +325,7 @@ final class RaftEngine implements Engine, LogListener {
                 heap.check();
             }
         } catch (IOException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "the member's watch met a failure", e);
+            LOG.log(System.Logger.Level.WARNING, "periodic maintenance failed", e);
         }
     }
 
@@ -337,7 +337,7 @@ final class RaftEngine implements Engine, LogListener {
                 network.cutLog(index);
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "old log and snapshots cannot be deleted", e);
+            LOG.log(System.Logger.Level.WARNING, "cannot delete old log segments and snapshots", e);
         }
     }
 

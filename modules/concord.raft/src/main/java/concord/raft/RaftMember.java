@@ -92,7 +92,8 @@ final class RaftMember {
             throw new ConcordException.OpenFailed(
                     "cannot listen for other members ("
                             + why
-                            + "): choose another raft.host or raft.port, or stop what has it",
+                            + "): choose another raft.host or raft.port, or stop the process"
+                            + " that uses the port",
                     e);
         }
     }
@@ -282,7 +283,7 @@ final class RaftMember {
     private RaftGroupId requireGroup() throws IOException {
         RaftGroupId id = groupId;
         if (id == null) {
-            throw new IOException("this member is in no cluster yet");
+            throw new IOException("this member has not joined a cluster yet");
         }
         return id;
     }
@@ -304,10 +305,11 @@ final class RaftMember {
                 ? Optional.empty()
                 : Optional.of(
                         new IllegalStateException(
-                                "Raft has stopped by itself (its state is "
+                                "Raft has stopped unexpectedly (its state is "
                                         + now.getInfo().getLifeCycleState()
-                                        + "). Nothing that was acknowledged is lost. Look into the"
-                                        + " log and at the disk of data.dir, then start again"));
+                                        + "). Nothing that was acknowledged is lost. Check the"
+                                        + " member's log output and the disk of data.dir, then"
+                                        + " start again"));
     }
 
     /// The index of the last entry in the log, -1 when there is none.
@@ -363,7 +365,7 @@ final class RaftMember {
         try {
             server.close();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "Raft did not close in order", e);
+            LOG.log(System.Logger.Level.WARNING, "Raft did not shut down cleanly", e);
         }
     }
 

@@ -26,7 +26,8 @@ final class RaftSettings {
                     256L << 20,
                     1L << 20,
                     1L << 40,
-                    "After how many bytes of log a snapshot is written and the log is cut.");
+                    "Bytes of log after which a snapshot is written and the log is"
+                            + " compacted.");
 
     /// `limits.disk-reserve`: how much of the disk stays free.
     static final Setting<Long> DISK_RESERVE =
@@ -35,24 +36,27 @@ final class RaftSettings {
                     64L << 20,
                     1L << 20,
                     1L << 40,
-                    "Writes are refused while the disk of data.dir has less room than this.");
+                    "Writes are rejected while the disk of data.dir has less free"
+                            + " space than this.");
 
     /// `cluster.members`: the members that form the cluster.
     static final Setting<String> MEMBERS =
             text(
                     "cluster.members",
                     "[^@\\s,]+@[^@\\s,]+:\\d{1,5}((\\s*,\\s*|\\s+)[^@\\s,]+@[^@\\s,]+:\\d{1,5})*\\s*,?",
-                    "members as node id @ Raft address, such as n1@10.0.0.1:7000,n2@10.0.0.2:7000;"
-                            + " nothing for a member that is alone and opens no port",
-                    "The members of the cluster, this one among them.");
+                    "members as node id @ Raft address, such as"
+                            + " n1@10.0.0.1:7000,n2@10.0.0.2:7000; empty for a standalone"
+                            + " member that opens no port",
+                    "The members of the cluster, including this one.");
 
     /// `cluster.discovery`: where addresses of other members come from.
     static final Setting<DiscoveryKind> DISCOVERY =
             Setting.choice(
                     "cluster.discovery",
                     DiscoveryKind.STATIC,
-                    "How a member finds the others: by cluster.members, by all addresses of a name in"
-                            + " DNS, or by multicast with a shared secret.");
+                    "How a member finds the others: from cluster.members, from the"
+                            + " addresses of a DNS name, or by signed multicast (needs"
+                            + " concord-multicast).");
 
     /// `cluster.dns-name`: the name whose addresses are the members'.
     static final Setting<String> DNS_NAME =
@@ -60,8 +64,8 @@ final class RaftSettings {
                     "cluster.dns-name",
                     "[A-Za-z0-9._-]+(:\\d{1,5})?",
                     "a name, with or without a port: concord.default.svc:7000",
-                    "With cluster.discovery dns: a name whose addresses are those of all members. The"
-                            + " port is raft.port where none is given.");
+                    "With cluster.discovery dns: a name that resolves to the"
+                            + " addresses of all members. The port defaults to raft.port.");
 
     /// `cluster.multicast-group`: where members announce themselves.
     static final Setting<String> MULTICAST_GROUP =
@@ -70,15 +74,17 @@ final class RaftSettings {
                     "239.255.70.7:7007",
                     Pattern.compile("\\S+:\\d{1,5}"),
                     "a multicast address and a port",
-                    "With cluster.discovery multicast: where members announce themselves.");
+                    "With cluster.discovery multicast: the group in which members"
+                            + " announce themselves.");
 
     /// `cluster.secret`: what members that announce themselves know and strangers do not.
     static final Setting<String> SECRET =
             text(
                     "cluster.secret",
                     "\\S{16,256}",
-                    "16 to 256 characters without blanks",
-                    "With cluster.discovery multicast: signs announcements; the same on all members.");
+                    "16 to 256 characters without whitespace",
+                    "With cluster.discovery multicast: the secret that signs"
+                            + " announcements; the same on all members.");
 
     /// `cluster.bootstrap-expect`: how many members form the cluster.
     static final Setting<Integer> BOOTSTRAP_EXPECT =
@@ -87,8 +93,8 @@ final class RaftSettings {
                     0,
                     0,
                     7,
-                    "How many members have to be there before they form a new cluster; 0 is all of"
-                            + " cluster.members. A cluster that exists is never formed again.");
+                    "Number of members required to form a new cluster; 0 means all of"
+                            + " cluster.members. An existing cluster is never formed again.");
 
     /// `cluster.check-interval`: how often members compare their states.
     static final Setting<Duration> CHECK_INTERVAL =
@@ -97,8 +103,8 @@ final class RaftSettings {
                     Duration.ofMinutes(10),
                     Duration.ZERO,
                     Duration.ofDays(30),
-                    "How often all members hash their state at the same point of the log and compare;"
-                            + " 0s is never.");
+                    "How often the members compare hashes of their state at the same"
+                            + " log index; 0s disables the check.");
 
     /// `raft.host`: where the member listens for the others.
     static final Setting<String> HOST =
@@ -106,8 +112,8 @@ final class RaftSettings {
                     "raft.host",
                     "127.0.0.1",
                     Pattern.compile("\\S+"),
-                    "a name or an IP address of this machine; 0.0.0.0 is all of them",
-                    "Where the member listens for the other members.");
+                    "a host name or IP address of this machine; 0.0.0.0 for all" + " interfaces",
+                    "The address on which the member listens for the other members.");
 
     /// `raft.port`: the port that the member listens on for the others.
     static final Setting<Integer> PORT =
@@ -116,7 +122,7 @@ final class RaftSettings {
                     7000,
                     1,
                     65_535,
-                    "The port that the member listens on for the other members.");
+                    "The port on which the member listens for the other members.");
 
     /// `raft.advertise`: where the others reach the member.
     static final Setting<String> ADVERTISE =
@@ -124,8 +130,9 @@ final class RaftSettings {
                     "raft.advertise",
                     "\\S+:\\d{1,5}",
                     "host:port",
-                    "Where the other members reach this one, when that is neither in cluster.members"
-                            + " nor raft.host and raft.port.");
+                    "The address at which the other members reach this one. Defaults"
+                            + " to its entry in cluster.members, or else raft.host and"
+                            + " raft.port.");
 
     /// `raft.election-timeout`: after what silence of the leader the others elect a new one.
     static final Setting<Duration> ELECTION_TIMEOUT =
@@ -134,8 +141,9 @@ final class RaftSettings {
                     Duration.ofMillis(450),
                     Duration.ofMillis(50),
                     Duration.ofSeconds(30),
-                    "After what silence of the leader, at least, the others elect a new one; they"
-                            + " mostly do within twice that. Raise it between distant sites.");
+                    "Minimum time without contact with the leader before an election"
+                            + " starts; a new leader is usually elected within twice this time."
+                            + " Raise it between distant sites.");
 
     /// `raft.tls.cert`: the member's certificate chain.
     static final Setting<Path> TLS_CERT = file("raft.tls.cert", "The certificate of this member");
@@ -145,7 +153,7 @@ final class RaftSettings {
 
     /// `raft.tls.ca`: who signs the certificates of members.
     static final Setting<Path> TLS_CA =
-            file("raft.tls.ca", "The authority whose certificates alone members trust");
+            file("raft.tls.ca", "The only certificate authority that members trust");
 
     static final List<Setting<?>> ALL =
             List.of(
@@ -179,6 +187,8 @@ final class RaftSettings {
     private static Setting<Path> file(String name, String what) {
         return Setting.optionalPath(
                 name,
-                what + ", in PEM. With all three of raft.tls.*, members talk over mutual TLS.");
+                what
+                        + ", in PEM format. When all three raft.tls.* are set, members use"
+                        + " mutual TLS.");
     }
 }

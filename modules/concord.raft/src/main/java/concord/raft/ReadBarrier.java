@@ -138,7 +138,7 @@ final class ReadBarrier {
     private static ConcordException unavailable(Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return new ConcordException.Unavailable(
-                "no leader could tell how far a read has to see ("
+                "no leader could confirm the read index ("
                         + cause.getMessage()
                         + "); nothing was read",
                 failure);
@@ -223,7 +223,7 @@ final class ReadBarrier {
 
         synchronized void newer() {
             done.completeExceptionally(
-                    new IllegalStateException("another member leads a newer term"));
+                    new IllegalStateException("another member is in a newer term"));
         }
     }
 }

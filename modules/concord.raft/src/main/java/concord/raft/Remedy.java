@@ -7,10 +7,10 @@ package concord.raft;
 final class Remedy {
 
     static final String REBUILD =
-            "In a cluster, remove this member (concord cluster remove), empty its data.dir, start it"
-                    + " and add it again (concord cluster add): the others give it everything."
-                    + " Alone, start it with an empty data.dir and restore a backup (concord backup"
-                    + " restore)";
+            "In a cluster, remove this member (concord cluster remove), empty its"
+                    + " data.dir, start it and add it again (concord cluster add): it receives"
+                    + " all data from the others. For a standalone member, start with an empty"
+                    + " data.dir and restore a backup (concord backup restore)";
 
     private Remedy() {}
 }

@@ -57,8 +57,7 @@ final class Removal {
                         + node
                         + " was removed from cluster "
                         + cluster
-                        + ". To let it in again, empty its data.dir, start it and add it as a new"
-                        + " member");
+                        + ". To rejoin, empty its data.dir, start it and add it as a new member");
     }
 
     private boolean has(Collection<RaftPeer> peers) {

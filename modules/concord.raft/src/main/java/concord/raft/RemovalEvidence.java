@@ -53,7 +53,7 @@ final class RemovalEvidence {
             String cluster = network.id().map(ClusterId::toString).orElse("");
             return removal.isToldBy(told, cluster, now);
         } catch (CompletionException | ConcordException e) {
-            LOG.log(System.Logger.Level.DEBUG, "no answer of " + other, e);
+            LOG.log(System.Logger.Level.DEBUG, "no answer from " + other, e);
             return false;
         }
     }

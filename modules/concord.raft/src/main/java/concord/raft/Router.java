@@ -101,7 +101,7 @@ final class Router implements AutoCloseable {
                             millis,
                             TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "routing after the end", e);
+            LOG.log(System.Logger.Level.DEBUG, "the router is closed", e);
         }
     }
 
@@ -145,7 +145,7 @@ final class Router implements AutoCloseable {
     }
 
     private void broken(Way which, Throwable cause) {
-        LOG.log(System.Logger.Level.DEBUG, "the way to the leader is broken", cause);
+        LOG.log(System.Logger.Level.DEBUG, "the route to the leader failed", cause);
         RefusedEntry.in(cause)
                 .ifPresent(entry ->
                         committer.refused(entry.origin(), String.valueOf(entry.getMessage())));
@@ -201,7 +201,7 @@ final class Router implements AutoCloseable {
             try {
                 stream.close();
             } catch (IllegalStateException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the stream had ended", e);
+                LOG.log(System.Logger.Level.DEBUG, "the stream was already closed", e);
             }
         }
     }

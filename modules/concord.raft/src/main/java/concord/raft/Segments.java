@@ -70,10 +70,10 @@ record Segments(Path directory, List<Segment> all) {
                             + all.getFirst().first
                             + ", and "
                             + (index < 0
-                                    ? "there is no snapshot of what was before"
+                                    ? "there is no snapshot of the earlier entries"
                                     : "the newest snapshot ends at " + index)
-                            + ". Nothing was changed. Is a snapshot missing that was there? If it"
-                            + " is lost: "
+                            + ". Nothing was changed. Check whether a snapshot file is missing."
+                            + " If it is lost: "
                             + Remedy.REBUILD);
         }
     }

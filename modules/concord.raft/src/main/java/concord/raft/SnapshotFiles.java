@@ -161,11 +161,14 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     static void keepSum(Path snapshot, MD5Hash sum) {
         try {
             if (!sum.equals(readSum(snapshot))) {
-                LOG.log(System.Logger.Level.INFO, "The sum of {0} is written anew.", snapshot);
+                LOG.log(System.Logger.Level.INFO, "Rewriting the checksum of {0}.", snapshot);
                 MD5FileUtil.saveMD5File(snapshot.toFile(), sum);
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "the sum of " + snapshot + " stays wrong", e);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the checksum of " + snapshot + " cannot be rewritten",
+                    e);
         }
     }
 

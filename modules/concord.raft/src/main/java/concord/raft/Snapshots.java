@@ -104,7 +104,7 @@ final class Snapshots {
             throw new ConcordException.OpenFailed(
                     "the snapshots of this member cannot be read ("
                             + e
-                            + "). Nothing was changed. Check the disk, and who may read them",
+                            + "). Nothing was changed. Check the disk and the file permissions",
                     e);
         }
     }
@@ -258,7 +258,7 @@ final class Snapshots {
             onDurable.run();
         } catch (IOException | RuntimeException e) {
             if (cancelled) {
-                LOG.log(System.Logger.Level.DEBUG, "the last snapshot was given up", e);
+                LOG.log(System.Logger.Level.DEBUG, "the final snapshot was cancelled", e);
             } else {
                 observer.on(new Event.SnapshotFailed(at.getIndex(), e));
             }
@@ -287,13 +287,13 @@ final class Snapshots {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             if (cancelled) {
-                throw new InterruptedIOException("the member stops; the log has all of it");
+                throw new InterruptedIOException("the member is stopping; all data is in the log");
             }
             unseen += length;
             if (unseen >= LOOK_EVERY_BYTES) {
                 unseen = 0;
                 if (room.isUsedUp()) {
-                    throw new IOException("there is no room for it on the disk of data.dir");
+                    throw new IOException("not enough free space on the disk of data.dir");
                 }
             }
             target.write(bytes, offset, length);

@@ -49,6 +49,7 @@ record SoloCluster(String node, String name, String id) implements Cluster {
 
     private static ConcordException alone() {
         return new ConcordException.InvalidRequest(
-                "this member has no network; start it with cluster.members, so that others can join it");
+                "this member is standalone; start it with cluster.members, so that"
+                        + " others can join it");
     }
 }

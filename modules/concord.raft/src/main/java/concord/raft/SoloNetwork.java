@@ -105,9 +105,9 @@ final class SoloNetwork extends RaftMode {
                             + directory.root()
                             + " belongs to a cluster with "
                             + String.join(", ", others)
-                            + ": set cluster.members, so that this member finds them. Are they lost"
-                            + " for good, concord cluster recover makes a cluster of this member"
-                            + " alone");
+                            + ": set cluster.members, so that this member finds them. If they"
+                            + " are permanently lost, concord cluster recover turns this member"
+                            + " into a single-member cluster");
         }
     }
 

@@ -63,14 +63,15 @@ final class StartRoom {
         if (left > exhausted) {
             long needed = Math.max(maxBytes, (long) (left / Math.max(loaded, 0.01))) / MIB;
             throw new ConcordException.OpenFailed(
-                    "the data do not fit the heap: they need about "
+                    "the data does not fit in the heap: it needs about "
                             + needed
-                            + " MiB, and it has "
+                            + " MiB, and the heap has "
                             + maxBytes / MIB
-                            + ". Nothing is lost; start with more, such as CONCORD_JAVA_OPTS=-Xmx"
+                            + " MiB. Nothing is lost; start with more heap, such as"
+                            + " CONCORD_JAVA_OPTS=-Xmx"
                             + 2 * needed
                             + "m",
-                    new OutOfMemoryError("the data do not fit the heap"));
+                    new OutOfMemoryError("the data does not fit in the heap"));
         }
         lookAt = Math.max(exhausted, left + maxBytes / 50); // not for each byte that comes
     }

@@ -181,8 +181,8 @@ final class StoppedGroup implements AutoCloseable {
                         + next
                         + " follows "
                         + last
-                        + ". Nothing was changed. Recover another member, or begin with an empty"
-                        + " data.dir and restore a backup (concord backup restore)");
+                        + ". Nothing was changed. Recover another member, or start with an"
+                        + " empty data.dir and restore a backup (concord backup restore)");
     }
 
     private List<LogSegmentPath> segments() throws IOException {

@@ -71,7 +71,7 @@ final class Succession {
                 Answers.await(
                         raft.transfer(id, ATTEMPT.toMillis()),
                         ATTEMPT.plusSeconds(1),
-                        "the transfer of leadership");
+                        "the leadership transfer");
                 return;
             } catch (ConcordException.Unavailable e) {
                 if (raft.leads().isEmpty() || System.nanoTime() > end) {
@@ -111,9 +111,9 @@ final class Succession {
                                 + (lag < 0 ? " does not answer" : " is " + lag + " entries behind")
                                 + ", so it cannot lead now and "
                                 + node
-                                + " goes on: see that "
+                                + " remains the leader: check that "
                                 + id
-                                + " runs and has caught up, or choose another member");
+                                + " is running and has caught up, or choose another member");
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

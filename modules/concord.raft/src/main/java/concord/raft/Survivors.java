@@ -52,8 +52,9 @@ record Survivors(Links links, String name, ClusterId cluster) {
                             + answer.node()
                             + " answers at "
                             + peer.address()
-                            + ": a majority may still live; start the members that are left and let"
-                            + " them go on. Are too few left, stop them all first");
+                            + ": a majority may still be alive; start the remaining members and"
+                            + " let the cluster continue. If too few remain, stop them all"
+                            + " first");
         }
         if (answer.isMember() && answer.name().equals(name) && answer.node().equals(peer.id())) {
             throw new ConcordException.ConditionFailed(
@@ -61,12 +62,13 @@ record Survivors(Links links, String name, ClusterId cluster) {
                             + answer.node()
                             + " answers at "
                             + peer.address()
-                            + " as one of another cluster '"
+                            + " as a member of another cluster '"
                             + name
                             + "' ("
                             + answer.cluster()
-                            + "): if that one was recovered, add this member to it with an empty"
-                            + " data.dir; there must not be two. Otherwise stop it first");
+                            + "): if that is the recovered cluster, add this member to it with"
+                            + " an empty data.dir; never recover a cluster twice. Otherwise"
+                            + " stop it first");
         }
     }
 
@@ -74,14 +76,14 @@ record Survivors(Links links, String name, ClusterId cluster) {
     private static void requireNoListener(Peer peer, Throwable why) {
         if (listens(peer.address())) {
             throw new ConcordException.ConditionFailed(
-                    "something listens at "
+                    "a process listens at "
                             + peer.address()
                             + ", where member "
                             + peer.id()
-                            + " was, and does not say what it is ("
+                            + " was, but does not identify itself ("
                             + why.getMessage()
-                            + "): a majority may still live. Check raft.tls.*, or stop what listens"
-                            + " there");
+                            + "): a majority may still be alive. Check raft.tls.*, or stop that"
+                            + " process");
         }
     }
 

@@ -72,7 +72,9 @@ class ClusterIdentityTest {
                         Newcomer.of(cluster, "n2", directory, Map.of("cluster.name", "other"))) {
             var failure = assertThrows(CompletionException.class, stranger::member);
             String why = String.valueOf(failure.getMessage());
-            assertTrue(why.contains("of cluster 'test', and cluster.name here is 'other'"), why);
+            assertTrue(
+                    why.contains("of cluster 'test', but this member's cluster.name is 'other'"),
+                    why);
         }
     }
 

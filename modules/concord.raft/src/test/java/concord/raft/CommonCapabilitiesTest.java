@@ -90,7 +90,10 @@ class CommonCapabilitiesTest {
         assertEquals(5, common.now().commandFormat());
         common.heard("n3", OWN);
         String refusal = refusal(() -> common.requireRead(6), "CLUSTER_UNAVAILABLE");
-        assertTrue(refusal.contains("command format 6, and n2 did not say"), refusal);
+        assertTrue(
+                refusal.contains(
+                        "command format 6, but support for it is not yet confirmed by n2."),
+                refusal);
     }
 
     private static String refusal(Executable call, String code) {

@@ -38,7 +38,7 @@ class FormatsTest {
                                     ConcordException.Unavailable.class,
                                     () -> members.add(id, NEW, 0));
                     String why = String.valueOf(refusal.getMessage());
-                    assertTrue(why.contains("n3 did not say"), why);
+                    assertTrue(why.contains("not yet confirmed by n3."), why);
                 }
                 members.assertAgree();
             }

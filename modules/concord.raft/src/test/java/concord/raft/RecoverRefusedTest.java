@@ -47,7 +47,7 @@ class RecoverRefusedTest {
                     living.contains(
                             "member n3 answers at "
                                     + cluster.address("n3")
-                                    + ": a majority may still live"),
+                                    + ": a majority may still be alive"),
                     living);
 
             cluster.stop("n3");
@@ -61,7 +61,7 @@ class RecoverRefusedTest {
 
             try (ServerSocket _ = listen(cluster.address("n2"))) {
                 String silent = refusal(ConcordException.ConditionFailed.class, settings, LOST);
-                assertTrue(silent.contains("something listens at "), silent);
+                assertTrue(silent.contains("a process listens at "), silent);
             }
 
             // After all those refusals it is what it was.

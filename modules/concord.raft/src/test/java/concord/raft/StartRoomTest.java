@@ -41,7 +41,7 @@ class StartRoomTest {
         live = 95 * MIB;
         var refused = assertThrows(ConcordException.OpenFailed.class, () -> room.require(0.25));
         String message = String.valueOf(refused.getMessage());
-        assertTrue(message.contains("need about 380 MiB, and it has 100"), message);
+        assertTrue(message.contains("needs about 380 MiB, and the heap has 100"), message);
     }
 
     @Test

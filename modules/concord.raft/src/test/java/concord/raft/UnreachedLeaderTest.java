@@ -26,7 +26,7 @@ class UnreachedLeaderTest {
             Durable.await(() -> member.status().ready());
             cluster.network().cut(follower, leader);
             Durable.await(() -> !member.status().ready());
-            String why = "this member does not reach the leader " + leader + "@";
+            String why = "this member cannot reach the leader " + leader + "@";
             Durable.await(() -> member.status().problem().orElse("").startsWith(why));
             Durable.await(() -> {
                 String refusal = refusal(member.store());

@@ -64,13 +64,13 @@ public final class DnsDiscovery implements Discovery {
                         SETTING
                                 + " "
                                 + host
-                                + " has no address now, so it shows no members; it is asked again: "
+                                + " does not resolve, so no members are discovered; retrying: "
                                 + e.getMessage());
             }
             return Set.of();
         }
         if (failing.getAndSet(false)) {
-            log.log(Level.INFO, SETTING + " " + host + " has addresses again");
+            log.log(Level.INFO, SETTING + " " + host + " resolves again");
         }
         return Stream.of(addresses)
                 .filter(address -> !isOfOneLink(address))

@@ -87,8 +87,9 @@ public final class MulticastDiscovery implements Discovery {
             String group, String cluster, Peer self, String secret, Surroundings surroundings) {
         if (secret.isEmpty()) {
             throw new ConcordException.InvalidRequest(
-                    "cluster.discovery is multicast and cluster.secret is not set; set it to the same"
-                            + " text on all members, such as one made by: openssl rand -hex 32");
+                    "cluster.discovery is multicast but cluster.secret is not set;"
+                            + " set it to the same value on all members, for example the output"
+                            + " of: openssl rand -hex 32");
         }
         MulticastLink link = MulticastLink.open(address(group));
         try {
@@ -156,7 +157,10 @@ public final class MulticastDiscovery implements Discovery {
                 }
             }
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "multicast has stopped: members that come now are not found", e);
+            LOG.log(
+                    Level.ERROR,
+                    "multicast discovery has stopped: new members will not be found",
+                    e);
         } finally {
             release();
         }
@@ -196,7 +200,7 @@ public final class MulticastDiscovery implements Discovery {
 
     private void failed(String why) {
         if (!failing) {
-            LOG.log(Level.WARNING, "multicast fails, and is tried again: " + why);
+            LOG.log(Level.WARNING, "multicast discovery failed and will be retried: " + why);
             failing = true;
         }
     }
@@ -214,7 +218,7 @@ public final class MulticastDiscovery implements Discovery {
         try {
             selector.close();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "closing the multicast selector", e);
+            LOG.log(Level.DEBUG, "cannot close the multicast selector", e);
         }
     }
 

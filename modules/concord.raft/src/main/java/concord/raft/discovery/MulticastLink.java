@@ -179,7 +179,7 @@ final class MulticastLink implements Closeable {
     ConcordException.OpenFailed noInterface() {
         return failed(
                 group,
-                "no network interface takes multicast to it "
+                "no network interface can send multicast to it "
                         + (failures.isEmpty() ? "(none is up)" : failures)
                         + "; allow multicast on one (Linux: ip link set dev eth0 multicast on; ip"
                         + " route add "
@@ -207,7 +207,7 @@ final class MulticastLink implements Closeable {
             channel.close();
         } catch (IOException e) {
             System.getLogger("concord.raft")
-                    .log(System.Logger.Level.DEBUG, "closing the multicast socket", e);
+                    .log(System.Logger.Level.DEBUG, "cannot close the multicast socket", e);
         }
     }
 }

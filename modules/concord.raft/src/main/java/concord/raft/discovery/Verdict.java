@@ -11,13 +11,13 @@ enum Verdict {
     OWN(Level.OFF, "sent by this member"),
 
     /// Something else on the same port, or a later version.
-    MALFORMED(Level.DEBUG, "that are no announcements of version " + AnnouncementFormat.VERSION),
+    MALFORMED(Level.DEBUG, "malformed or not of version " + AnnouncementFormat.VERSION),
 
     /// Another cluster may use the same group.
-    OTHER_CLUSTER(Level.DEBUG, "of other clusters"),
+    OTHER_CLUSTER(Level.DEBUG, "from other clusters"),
 
     /// Networks deliver a datagram twice now and then, so this alone is no alarm.
-    REPLAYED(Level.DEBUG, "that came before"),
+    REPLAYED(Level.DEBUG, "already received"),
 
     /// A secret that differs, or someone who does not know it.
     FORGED(Level.WARNING, "with a wrong signature: is cluster.secret the same on all members?"),
@@ -27,12 +27,10 @@ enum Verdict {
             Level.WARNING,
             "sent more than "
                     + Reception.WINDOW.toSeconds()
-                    + " s before or after now: set the clocks of all members by NTP"),
+                    + " s before or after now: synchronize the clocks of all members with NTP"),
 
     /// Two members with one id would be taken for one.
-    SAME_ID(
-            Level.WARNING,
-            "from another member with the node.id of this one: give every member its own");
+    SAME_ID(Level.WARNING, "from another member with the same node.id: give every member its own");
 
     private final Level level;
     private final String meaning;

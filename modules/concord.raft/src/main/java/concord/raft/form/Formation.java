@@ -130,11 +130,10 @@ public final class Formation {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ConcordException.OpenFailed("interrupted while a cluster was formed", e);
+            throw new ConcordException.OpenFailed("interrupted while forming a cluster", e);
         } catch (IOException e) {
             throw new ConcordException.OpenFailed(
-                    "the data directory cannot be written while a cluster is formed: "
-                            + e.getMessage(),
+                    "cannot write to the data directory while forming a cluster: " + e.getMessage(),
                     e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ConcordException failure) {
@@ -199,7 +198,7 @@ public final class Formation {
                     answers.put(endpoint, other);
                 } else if (isStatic) {
                     fail(
-                            "another member of the name "
+                            "another member named "
                                     + self.id()
                                     + " runs at "
                                     + endpoint
@@ -235,9 +234,9 @@ public final class Formation {
                             + name
                             + ": "
                             + expected
-                            + " are expected, "
+                            + " expected, "
                             + fresh.size()
-                            + " are here: "
+                            + " found: "
                             + String.join(", ", fresh.keySet()));
             return;
         }
@@ -254,13 +253,13 @@ public final class Formation {
                         + other.node()
                         + " of cluster '"
                         + other.name()
-                        + "', and cluster.name here is '"
+                        + "', but this member's cluster.name is '"
                         + name
                         + "'";
         if (isStatic) {
             fail(what + ": correct cluster.members or cluster.name");
         } else {
-            say(what + ": it is left alone.");
+            say(what + ": ignoring it.");
         }
     }
 
@@ -273,18 +272,19 @@ public final class Formation {
                             + other.cluster()
                             + ") has a member "
                             + self.id()
-                            + " by what "
+                            + " according to "
                             + other.node()
-                            + " says, but the data directory here is empty. A member that has lost"
-                            + " its data must not vote. Is data.dir right, and its disk mounted? If"
-                            + " the data are lost, remove "
+                            + ", but this member's data directory is empty. A member that has"
+                            + " lost its data must not vote. Check that data.dir is correct and"
+                            + " its disk is mounted. If the data is lost, remove "
                             + self.id()
                             + " from the cluster and add it again as a new member");
         } else {
             say(
                     "Cluster "
                             + name
-                            + " exists, and this member is not of it yet. Waiting to be added as "
+                            + " exists, but this member has not joined it yet. Waiting to be"
+                            + " added as "
                             + self
                             + ".");
         }
@@ -350,7 +350,7 @@ public final class Formation {
             case "agree" -> agree(Agreement.read(step));
             case "forget" -> forget(step.path("cluster").asText());
             case "join" -> join(from, step);
-            default -> throw new ConcordException.InvalidRequest("there is no such step");
+            default -> throw new ConcordException.InvalidRequest("unknown cluster formation step");
         }
         return new byte[0];
     }
@@ -362,7 +362,10 @@ public final class Formation {
         }
         if (proposed.member(self.id()).filter(self::equals).isEmpty()) {
             throw new ConcordException.ConditionFailed(
-                    self.id() + " is reached at " + self.address() + ", not as was proposed");
+                    self.id()
+                            + " is reached at "
+                            + self.address()
+                            + ", not at the proposed address");
         }
         if (now != null && !now.coordinator().equals(proposed.coordinator())) {
             boolean mayYield =
@@ -370,7 +373,7 @@ public final class Formation {
                             && proposed.coordinator().compareTo(self.id()) < 0;
             if (!mayYield) {
                 throw new ConcordException.ConditionFailed(
-                        self.id() + " has agreed to the cluster of " + now.coordinator());
+                        self.id() + " has agreed to the cluster proposed by " + now.coordinator());
             }
             takeBack(now);
         }
@@ -405,7 +408,7 @@ public final class Formation {
         if (!step.path("name").asText().equals(name)) {
             throw new ConcordException.ConditionFailed(
                     self.id()
-                            + " is for cluster '"
+                            + " is configured for cluster '"
                             + name
                             + "', not for '"
                             + step.path("name").asText()
@@ -435,7 +438,7 @@ public final class Formation {
 
     /// Ends the wait of a member that is closed.
     public void close() {
-        fail("member " + self.id() + " was closed before it was in a cluster");
+        fail("member " + self.id() + " was closed before it joined a cluster");
     }
 
     private void say(String what) {

@@ -39,7 +39,7 @@ public final class Json {
             // refused below
         }
         throw new ConcordException.Damaged(
-                "not an object: " + new String(bytes, StandardCharsets.UTF_8));
+                "not a JSON object: " + new String(bytes, StandardCharsets.UTF_8));
     }
 
     /// The bytes of an object.

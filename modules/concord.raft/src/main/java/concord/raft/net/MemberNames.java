@@ -112,7 +112,7 @@ final class MemberNames extends NameResolverProvider implements AutoCloseable {
         private StatusOr<List<EquivalentAddressGroup>> find() {
             if (address.isEmpty()) {
                 return StatusOr.fromStatus(
-                        Status.UNAVAILABLE.withDescription("nobody knows where " + id + " is"));
+                        Status.UNAVAILABLE.withDescription("unknown address of member " + id));
             }
             Endpoint at = address.get();
             try {
@@ -125,7 +125,7 @@ final class MemberNames extends NameResolverProvider implements AutoCloseable {
             } catch (UnknownHostException e) {
                 return StatusOr.fromStatus(
                         Status.UNAVAILABLE
-                                .withDescription("host " + at.host() + " has no address now")
+                                .withDescription("host " + at.host() + " does not resolve")
                                 .withCause(e));
             }
         }

@@ -50,7 +50,7 @@ public record Endpoint(String host, int port) {
             }
             if (bracketed != host.contains(":")) {
                 throw new ConcordException.InvalidRequest(
-                        "brackets are for IPv6, and IPv6 needs them");
+                        "IPv6 addresses, and only those, must be in brackets");
             }
             return new Endpoint(host, port(stripped.substring(colon + 1)));
         } catch (ConcordException.InvalidRequest e) {
@@ -79,7 +79,7 @@ public record Endpoint(String host, int port) {
 
     private static int port(String text) {
         if (!text.matches("[0-9]{1,5}")) {
-            throw new ConcordException.InvalidRequest("no port is after the last colon");
+            throw new ConcordException.InvalidRequest("the port is missing after the last colon");
         }
         return Integer.parseInt(text);
     }
@@ -95,8 +95,9 @@ public record Endpoint(String host, int port) {
             throw new ConcordException.InvalidRequest(
                     "host '"
                             + host
-                            + "' is neither an address nor a name, which has letters, digits and"
-                            + " '-' between its dots, at most 253, and a letter after the last dot");
+                            + "' is neither an IP address nor a host name (at most 253"
+                            + " characters: letters, digits and '-' between dots, and a letter"
+                            + " after the last dot)");
         }
         return host.toLowerCase(Locale.ROOT);
     }

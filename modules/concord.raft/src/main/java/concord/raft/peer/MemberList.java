@@ -82,7 +82,7 @@ public final class MemberList {
                         SETTING
                                 + " names "
                                 + peer.id()
-                                + " twice; every member has its own node.id");
+                                + " twice; every member needs its own node.id");
             }
             @Nullable Peer neighbour = addresses.put(peer.address(), peer);
             if (neighbour != null) {
@@ -94,7 +94,7 @@ public final class MemberList {
                                 + peer.id()
                                 + " at "
                                 + peer.address()
-                                + "; every member has its own address");
+                                + "; every member needs its own address");
             }
         }
     }

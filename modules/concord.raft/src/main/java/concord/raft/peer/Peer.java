@@ -24,7 +24,8 @@ public record Peer(String id, Endpoint address) {
                             + id
                             + " is at "
                             + address
-                            + ", to which no member can connect; name an address of its machine");
+                            + ", to which no member can connect; use a specific address of its"
+                            + " machine");
         }
     }
 

@@ -92,7 +92,7 @@ public final class SoloTransport implements RpcType {
         }
 
         private IllegalStateException alone(RaftPeerId peer) {
-            return new IllegalStateException("a cluster of one cannot talk to " + peer);
+            return new IllegalStateException("a standalone member cannot contact " + peer);
         }
     }
 }

@@ -38,8 +38,8 @@ public final class MemberFiles {
                     throw new ConcordException.InvalidRequest(
                             missing.stream().collect(Collectors.joining(" and "))
                                     + (missing.size() == 1 ? " is" : " are")
-                                    + " not set and the others of raft.tls.* are; set all three"
-                                    + " for TLS between members, or none");
+                                    + " not set, but other raft.tls.* settings are; set all"
+                                    + " three for TLS between members, or none");
         };
     }
 }
