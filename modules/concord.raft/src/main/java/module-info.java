@@ -9,14 +9,14 @@ import org.jspecify.annotations.NullMarked;
 module concord.raft {
     requires concord.core;
     requires concord.tls; // the certificates of members
-    requires com.fasterxml.jackson.databind; // what members tell each other, but for the hot paths
+    requires com.fasterxml.jackson.databind; // messages between members, except on hot paths
     requires org.apache.ratis; // the log, elections and replication
-    requires java.management; // what is in use of the heap
-    requires jdk.management; // after which collection of the garbage
+    requires java.management; // heap usage
+    requires jdk.management; // garbage collection notifications
     requires static org.jspecify; // null contracts, checked at compile time only
 
     exports concord.raft.net to
-            org.apache.ratis; // Ratis makes a transport by the name of its class
+            org.apache.ratis; // Ratis instantiates a transport by class name
     exports concord.raft.solo to
             org.apache.ratis; // the same
 

@@ -8,25 +8,25 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Whether proposals are taken in: what adds data needs room in the store, each guard may have them
-/// refused for a while, and an end refuses all of them for good.
+/// Admission control for proposals. Writes that add data need space in the store, each guard can
+/// reject writes temporarily, and shutdown rejects all of them permanently.
 ///
 /// Not thread-safe: the committer's lock guards it.
 final class Admission {
 
-    /// A resource that is watched.
+    /// A monitored resource.
     enum Guard {
-        /// Room on the disk.
+        /// Free disk space.
         DISK,
-        /// Room on the heap.
+        /// Free heap.
         HEAP
     }
 
-    /// What a guard refuses.
+    /// The writes that a guard rejects.
     enum Refused {
-        /// What adds data; what makes room is accepted.
+        /// Writes that add data; writes that free space are accepted.
         GROWTH,
-        /// Everything.
+        /// All writes.
         ALL
     }
 
@@ -36,13 +36,13 @@ final class Admission {
     private final Map<Guard, Pause> pauses = new EnumMap<>(Guard.class);
     private @Nullable String end;
 
-    /// @param room throws when the store may not hold so many bytes more
+    /// @param room throws if the store cannot hold the given number of additional bytes
     Admission(LongConsumer room) {
         this.room = room;
     }
 
-    /// @param waitingBytes how much is on its way already
-    /// @throws ConcordException when it is refused, with the reason
+    /// @param waitingBytes the size of the proposals already pending
+    /// @throws ConcordException if the proposal is rejected, with the reason
     void check(Proposal proposal, long waitingBytes) {
         if (end != null) {
             throw new ConcordException.Unavailable(end);
@@ -57,7 +57,7 @@ final class Admission {
         }
     }
 
-    /// Refuses until [#resume] of the same guard, in the place of what it refused before.
+    /// Rejects writes until the same guard calls [#resume]. Replaces that guard's earlier pause.
     void pause(Guard guard, Refused refused, Supplier<? extends ConcordException> why) {
         pauses.put(guard, new Pause(refused, why));
     }
@@ -66,7 +66,7 @@ final class Admission {
         pauses.remove(guard);
     }
 
-    /// Refuses everything from now on. The last reason counts.
+    /// Rejects all writes from now on. The latest reason wins.
     void end(String why) {
         end = why;
     }

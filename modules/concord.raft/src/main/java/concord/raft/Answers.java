@@ -7,13 +7,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Waits for what Ratis or another member answers to a change of the members, and says why there is
-/// no answer, in words for the caller.
+/// Awaits the reply of Ratis or another member to a membership request, and translates failures
+/// into errors for the caller.
 final class Answers {
 
     private Answers() {}
 
-    /// @param what is waited for, as the subject of a sentence
+    /// @param what the awaited action, phrased as the subject of a sentence
     static <T> T await(CompletableFuture<T> future, Duration limit, String what) {
         try {
             return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -8,12 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// How far this member has applied the log, and who waits for it to come further.
+/// The index up to which this member has applied the log, and the futures waiting for it to
+/// advance.
 final class AppliedIndex {
 
     private static final CompletableFuture<Void> REACHED = CompletableFuture.completedFuture(null);
 
-    /// @param number tells those apart who wait for one index
+    /// @param number distinguishes waiters for the same index
     private record Waiter(long index, long number, CompletableFuture<Void> reached) {}
 
     private final Executor completer;
@@ -25,7 +26,7 @@ final class AppliedIndex {
     private long numbers;
     private @Nullable RuntimeException failure;
 
-    /// @param completer runs what waits, off the thread that applies
+    /// @param completer completes the waiters, off the apply thread
     AppliedIndex(Executor completer) {
         this.completer = completer;
     }
@@ -34,14 +35,14 @@ final class AppliedIndex {
         return applied;
     }
 
-    /// How many wait.
+    /// The number of waiters.
     int waiting() {
         synchronized (waiters) {
             return waiters.size();
         }
     }
 
-    /// The log is applied up to here. On the thread that applies.
+    /// Records that the log is applied up to an index. Called on the apply thread.
     void advance(long index) {
         applied = index;
         if (earliest <= index) {
@@ -74,8 +75,8 @@ final class AppliedIndex {
         return reached;
     }
 
-    /// Completes a future when the log is applied up to an index. One that ends before, because who
-    /// waits has waited long enough, is forgotten.
+    /// Completes a future when the log is applied up to an index. A future that fails first, for
+    /// example by timeout, is dropped.
     void await(long index, CompletableFuture<Void> reached) {
         if (applied >= index) {
             reached.complete(null);
@@ -101,7 +102,7 @@ final class AppliedIndex {
                         forget(waiter);
                     }
                 });
-        if (applied >= index) { // it came there before the waiter was noted
+        if (applied >= index) { // the index advanced before the waiter was registered
             release(applied);
         }
     }
@@ -114,7 +115,7 @@ final class AppliedIndex {
         }
     }
 
-    /// Fails all who wait, and all who come.
+    /// Fails all current and future waiters.
     void fail(RuntimeException why) {
         List<Waiter> all;
         synchronized (waiters) {

@@ -12,8 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The proposals that have not gone out, in their order: batches that are sealed, and behind them
-/// the open one, which grows.
+/// Unsent proposals in order: the sealed batches, followed by the open batch, which still grows.
 ///
 /// Not thread-safe: the committer's lock guards it.
 final class Backlog {
@@ -25,8 +24,8 @@ final class Backlog {
     private List<Proposal> openProposals = new ArrayList<>();
     private List<Traced> openTraced = List.of();
 
-    /// @param head what an entry begins with
-    /// @param batchBytes how much a batch holds; a single larger proposal has a batch of its own
+    /// @param head the entry header
+    /// @param batchBytes the capacity of a batch; a larger proposal gets a batch of its own
     Backlog(byte[] head, int batchBytes) {
         this.head = head;
         this.batchBytes = batchBytes;
@@ -34,7 +33,7 @@ final class Backlog {
         open.position(head.length);
     }
 
-    /// Takes a proposal of that length in, behind all others.
+    /// Appends a proposal of the given encoded length.
     void add(Proposal proposal, int length) {
         if (length > open.remaining()) {
             seal();
@@ -51,7 +50,7 @@ final class Backlog {
         }
     }
 
-    /// These, and a proposal if it is one of something that is traced: mostly it is not.
+    /// Returns `others`, plus the proposal if its trace is sampled, which is rare.
     private static List<Traced> traced(Proposal proposal, List<Traced> others) {
         TraceContext trace = proposal.trace();
         if (!trace.isSampled()) {
@@ -62,7 +61,7 @@ final class Backlog {
         return List.copyOf(more);
     }
 
-    /// Closes the open batch, if it holds anything.
+    /// Seals the open batch unless it is empty.
     void seal() {
         if (openProposals.isEmpty()) {
             return;
@@ -74,7 +73,7 @@ final class Backlog {
         open.clear().position(head.length);
     }
 
-    /// The first batch that is sealed, which leaves; or null.
+    /// Removes and returns the first sealed batch, or null.
     @Nullable Batch poll() {
         return sealed.poll();
     }
@@ -83,19 +82,19 @@ final class Backlog {
         return !sealed.isEmpty();
     }
 
-    /// How many proposals the open batch holds.
+    /// The number of proposals in the open batch.
     int openCount() {
         return openProposals.size();
     }
 
-    /// How many bytes they have.
+    /// The encoded size of the proposals in the open batch.
     int openBytes() {
         return open.position() - head.length;
     }
 
-    /// Takes a proposal out again.
+    /// Removes a proposal.
     ///
-    /// @return false when it is not here
+    /// @return false if it is not in the backlog
     boolean remove(Proposal proposal) {
         if (openProposals.contains(proposal)) {
             seal();
@@ -111,7 +110,7 @@ final class Backlog {
         return holder.isPresent();
     }
 
-    /// Takes the sealed proposals out whose callers have waited long enough.
+    /// Removes and returns the sealed proposals that have timed out.
     List<Proposal> removeOver(long nanoTime) {
         List<Proposal> gone = new ArrayList<>();
         for (Iterator<Batch> batches = sealed.iterator(); batches.hasNext(); ) {
@@ -127,7 +126,7 @@ final class Backlog {
         return gone;
     }
 
-    /// Everything, which leaves.
+    /// Removes and returns all batches.
     List<Batch> drain() {
         seal();
         List<Batch> all = List.copyOf(sealed);

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Proposals that go into the log as one entry. The member that made them finds them again beside
-/// the entry that it applies, and decodes nothing.
+/// Proposals that go into the log as one entry. The proposing member looks the batch up when it
+/// applies that entry, so it does not need to decode it.
 final class Batch {
 
-    /// What a proposal costs in memory besides its encoding, about: the objects that it is made of.
+    /// The approximate heap cost of a proposal's objects, on top of its encoding.
     private static final int PROPOSAL_BYTES = 200;
 
     private final int headBytes;
@@ -27,9 +27,9 @@ final class Batch {
     private boolean sentAgain;
     private volatile boolean refused;
 
-    /// @param head what the entry begins with
-    /// @param entry head and commands; the array is kept
-    /// @param traced those of the proposals that are traced
+    /// @param head the entry header
+    /// @param entry header and commands; the array is not copied
+    /// @param traced the sampled proposals
     Batch(byte[] head, byte[] entry, List<Proposal> proposals, List<Traced> traced) {
         this.headBytes = head.length;
         System.arraycopy(head, 0, entry, 0, head.length);
@@ -38,7 +38,7 @@ final class Batch {
         this.traced = traced;
     }
 
-    /// Gives the batch its place in a session.
+    /// Assigns the batch its session and sequence number.
     void number(long session, long place) {
         if (sent) {
             entry = entry.clone();
@@ -47,8 +47,8 @@ final class Batch {
         LogEntry.number(entry, session, place);
     }
 
-    /// The entry to send. Each attempt has bytes of its own: those of an earlier one may be in a
-    /// log already, with another leader's time in them.
+    /// The entry to send. Each attempt gets its own array: an earlier one may already be in a log,
+    /// stamped with another leader's time.
     byte[] attempt() {
         if (sent) {
             sentAgain = true;
@@ -58,38 +58,38 @@ final class Batch {
         return entry;
     }
 
-    /// The leader does not take its commands. It goes out without them from now on, because those
-    /// after it wait for its number to have its turn.
+    /// Marks the commands as rejected by the leader. From now on the batch is sent empty, because
+    /// later batches wait for its sequence number.
     ///
-    /// @return whether none of its commands can be in a log
+    /// @return true if none of its commands can be in any log
     boolean refuse() {
         refused = true;
         return !sentAgain;
     }
 
-    /// Whether what the log has of it is not what its proposals say.
+    /// Whether the batch was rejected, so that its log entry may differ from its proposals.
     boolean isRefused() {
         return refused;
     }
 
-    /// It goes out for the first time.
+    /// Records that the batch is sent for the first time.
     void launch() {
         if (!traced.isEmpty()) {
             launchedNanos = System.nanoTime();
         }
     }
 
-    /// When it went out, by [System#nanoTime]; known where something of it is traced.
+    /// The [System#nanoTime] of the first send; recorded only if a proposal is traced.
     long launchedNanos() {
         return launchedNanos;
     }
 
-    /// Those of its proposals that are traced; mostly none.
+    /// The sampled proposals; usually none.
     List<Traced> traced() {
         return traced;
     }
 
-    /// What those belong to.
+    /// The trace contexts of the sampled proposals.
     List<TraceContext> traces() {
         return traced.isEmpty() ? List.of() : traced.stream().map(Traced::trace).toList();
     }
@@ -98,17 +98,17 @@ final class Batch {
         return sequence;
     }
 
-    /// How many bytes its commands have.
+    /// The encoded size of the commands.
     int length() {
         return entry.length - headBytes;
     }
 
-    /// How much memory its proposals take, about, in bytes.
+    /// The approximate heap size of the proposals, in bytes.
     long size() {
         return length() + (long) PROPOSAL_BYTES * proposals.size();
     }
 
-    /// How much memory a proposal takes, about, in bytes.
+    /// The approximate heap size of a proposal, in bytes.
     static long size(Proposal proposal) {
         return (long) proposal.length() + PROPOSAL_BYTES;
     }
@@ -117,8 +117,8 @@ final class Batch {
         return proposals;
     }
 
-    /// Leaves proposals out again; only before the batch is sent. What is left is encoded once,
-    /// however many go.
+    /// Removes proposals from a batch that has not been sent. The rest is re-encoded once, however
+    /// many are removed.
     void remove(Set<? extends Proposal> gone) {
         List<Proposal> others = proposals.stream().filter(each -> !gone.contains(each)).toList();
         int length = headBytes + others.stream().mapToInt(Proposal::length).sum();
@@ -128,7 +128,7 @@ final class Batch {
         proposals = others;
     }
 
-    /// True for the first who calls it: a batch leaves the line once, applied or failed.
+    /// Returns true for the first caller only: a batch is applied or fails exactly once.
     boolean settle() {
         return settled.compareAndSet(false, true);
     }
@@ -137,13 +137,13 @@ final class Batch {
         return settled.get();
     }
 
-    /// Its proposals whose callers have waited long enough.
+    /// The proposals that have timed out.
     List<Proposal> over(long nanoTime) {
         long waited = waited(nanoTime);
         return proposals.stream().filter(each -> waited > each.limitNanos()).toList();
     }
 
-    /// How long it has waited, in nanoseconds.
+    /// The nanoseconds since the batch was sealed.
     long waited(long nanoTime) {
         return nanoTime - sealedNanos;
     }

@@ -2,13 +2,13 @@ package concord.raft;
 
 import java.util.UUID;
 
-/// Which cluster it is: made when it is formed, kept by every member, and the name of the Raft
-/// group.
+/// The identity of a cluster: generated at formation, stored by every member, and used as the Raft
+/// group id.
 ///
 /// @param uuid the id
 record ClusterId(UUID uuid) {
 
-    /// A new one.
+    /// Generates a new id.
     static ClusterId random() {
         return new ClusterId(UUID.randomUUID());
     }

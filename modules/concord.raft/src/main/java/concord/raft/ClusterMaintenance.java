@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// What a member among others does besides: it asks the leader for log time, so that it can go on
-/// from there; it replaces connections through a network that was cut; and as the leader it has the
-/// states compared from time to time.
+/// Periodic maintenance of a cluster member. It synchronizes log time with the leader, so that it
+/// can continue from there if elected, replaces connections after a network partition and, on the
+/// leader, triggers the state comparison.
 final class ClusterMaintenance implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -25,17 +25,17 @@ final class ClusterMaintenance implements AutoCloseable {
     private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long WONDER_EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// How long at least a new leader waits for a slow member to say what time it is. Without an
-    /// answer it goes by its wall clock, and if that is wrong, leases end that should live.
+    /// The minimum time a new leader waits for a slow member to report the log time. Without a
+    /// reply it uses its wall clock, and a wrong wall clock expires leases early.
     private static final Duration PATIENCE_FOR_TIME = Duration.ofMillis(1_500);
 
-    /// So many questions in a row that are not answered are more than a pause.
+    /// This many consecutive missed probes indicate a partition rather than a pause.
     private static final int MISSES_OF_A_CUT = 3;
 
-    /// A member that does not answer.
+    /// An unresponsive member.
     ///
-    /// @param misses how many questions in a row
-    /// @param why what became of the first
+    /// @param misses the number of consecutive missed probes
+    /// @param why the failure of the first one
     private record Silence(int misses, String why) {
         Silence longer() {
             return new Silence(misses + 1, why);
@@ -78,7 +78,7 @@ final class ClusterMaintenance implements AutoCloseable {
         this.checkStates = checkStates;
     }
 
-    /// Called in short intervals by one thread.
+    /// Runs the tasks that are due. Called periodically by one thread.
     void look() {
         long now = System.nanoTime();
         Optional<Peer> leader = network.heardLeader();
@@ -97,12 +97,13 @@ final class ClusterMaintenance implements AutoCloseable {
         }
     }
 
-    /// Whether there has been a leader once, and none for so long now that it is worth to ask why.
+    /// Whether this member once had a leader and has now been without one long enough to
+    /// investigate.
     boolean isWithoutLeader() {
         return everHadLeader && System.nanoTime() - hadLeader > 2 * silence.toNanos();
     }
 
-    /// Whether to ask now: true from time to time while there is none.
+    /// Rate-limits the investigation: returns true once per interval while there is no leader.
     boolean hasLostItsLeader() {
         long now = System.nanoTime();
         boolean isLost = isWithoutLeader() && now - wondered > WONDER_EVERY_NANOS;
@@ -112,7 +113,7 @@ final class ClusterMaintenance implements AutoCloseable {
         return isLost;
     }
 
-    /// Asks the leader what time it is.
+    /// Asks the leader for the log time.
     CompletableFuture<Void> askClock(Peer leader) {
         return time(leader, silence)
                 .thenAccept(clock::heard)
@@ -125,10 +126,10 @@ final class ClusterMaintenance implements AutoCloseable {
                 });
     }
 
-    /// Asks all others what time it is, unless it is known here: once more where nobody tells it,
-    /// for the ways to them may be new.
+    /// Asks all other members for the log time, unless it is already known. Retries once if none
+    /// replies, because the connections may be new.
     ///
-    /// @return completes with the first answer, or when there is none
+    /// @return completes with the first reply, or when all requests have failed
     CompletableFuture<Void> learnTime() {
         return askAll().thenCompose(_ -> askAll());
     }
@@ -158,9 +159,9 @@ final class ClusterMaintenance implements AutoCloseable {
                 .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
     }
 
-    /// Asks every member for its introduction: a sign of life, and what it can take. One that is
-    /// heard of again after a while is connected to anew: what TCP has not got through a cut
-    /// network it tries again in longer and longer intervals.
+    /// Probes every member for its introduction, which shows that it is alive and reports its
+    /// capabilities. A member that returns after a partition gets a new connection, because TCP
+    /// retransmits on the old one at ever longer intervals.
     private void lookForOthers(long now) {
         if (now - lookedForOthers < LOOK_EVERY_NANOS) {
             return;
@@ -201,7 +202,7 @@ final class ClusterMaintenance implements AutoCloseable {
         }
     }
 
-    /// Why a member is not reached, when it has not answered for a while.
+    /// The reason a member is unreachable, if it has missed several probes.
     Optional<String> silence(Peer peer) {
         return Optional.ofNullable(silent.get(peer.id())).filter(Silence::isCut).map(Silence::why);
     }

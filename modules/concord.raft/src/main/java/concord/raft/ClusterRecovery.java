@@ -28,11 +28,11 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/// Makes a cluster of one member from the data of a member whose cluster has lost its majority.
+/// Builds a single-member cluster from the data of a member whose cluster has lost its majority.
 ///
-/// It refuses as long as something speaks against it, and changes nothing until the new group is
-/// durable; then [Replacement] puts it in the place of the old one. Its new id keeps members of the
-/// old cluster out, should one come back.
+/// Recovery runs only if all safety checks pass, and changes nothing until the new group is
+/// durable; then [Replacement] swaps it in. The new cluster id locks out members of the old
+/// cluster, should one return.
 final class ClusterRecovery {
 
     private final Settings settings;
@@ -102,8 +102,7 @@ final class ClusterRecovery {
             Collection<Peer> peers = peers(members, network);
             survivors.requireNone(peers);
             TermIndex last = group.replay(machine, observer);
-            // The configuration stands where the entry after the last one would: behind all of
-            // them.
+            // The new configuration takes the index after the last entry.
             TermIndex at =
                     TermIndex.valueOf(Math.max(group.term(), last.getTerm()), last.getIndex() + 1);
             ClusterId fresh = ClusterId.random();
@@ -121,7 +120,7 @@ final class ClusterRecovery {
         }
     }
 
-    /// All that have or had a vote by a configuration that may be on its way to another.
+    /// All members of a configuration, including both sides of a joint configuration.
     private static Map<String, RaftPeer> members(RaftConfiguration configuration) {
         Map<String, RaftPeer> members = new TreeMap<>();
         for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
@@ -184,8 +183,8 @@ final class ClusterRecovery {
                 Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
     }
 
-    /// Whom to ask: the members where they were, also this one, of which there may be a copy, and
-    /// those that the settings name.
+    /// The addresses to probe: those in the settings and the last known ones of all members,
+    /// including this one, since a copy of it may be running.
     private static Collection<Peer> peers(Map<String, RaftPeer> members, NetworkSettings network) {
         Set<Peer> peers = new TreeSet<>(Comparator.comparing(Peer::toString));
         members.values().forEach(peer -> Peer.of(peer).ifPresent(peers::add));

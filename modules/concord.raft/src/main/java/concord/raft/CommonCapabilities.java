@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 
-/// What all members of the cluster can take: the newest format that all of them read, and the
+/// The capabilities shared by all members: the newest format that all of them read, and the
 /// smallest of their limits.
 ///
-/// Members tell each other twice a second. What a member said last counts while it is down, as long
-/// as this process lives. Of a member that this one has not heard since it started only the least
-/// is known: it reads the format of the first release, and names no limits.
+/// Members exchange capabilities twice a second. A member's last report stays valid while it is
+/// down, until this process exits. A member that has not reported since this one started is assumed
+/// to read only the first release's format and to have no limits.
 ///
-/// The format never goes back. Once all members read one, entries have it, and the log says so to
-/// members that start later: a member that is to be added has to read it.
+/// The format never decreases. Once all members read a format, entries use it, and members that
+/// start later learn it from the log. A new member must be able to read it.
 final class CommonCapabilities {
 
     private final Capabilities own;
@@ -27,8 +27,8 @@ final class CommonCapabilities {
     private volatile Capabilities common;
 
     /// @param node this member's name
-    /// @param own what it can take
-    /// @param reached the newest format that the log has come to; may be asked on any thread
+    /// @param own this member's capabilities
+    /// @param reached the newest format used in the log; may be called on any thread
     CommonCapabilities(String node, Capabilities own, IntSupplier reached) {
         this.own = own;
         this.reached = reached;
@@ -36,18 +36,18 @@ final class CommonCapabilities {
         heard.put(node, own);
     }
 
-    /// What this member can take.
+    /// This member's capabilities.
     Capabilities own() {
         return own;
     }
 
-    /// What all members can take, as far as it is known now.
+    /// The capabilities currently known to be shared by all members.
     Capabilities now() {
         Capabilities now = common;
         return now.reading(Math.max(now.commandFormat(), reached.getAsInt()));
     }
 
-    /// The members are these now, this one among them.
+    /// Sets the current members, including this one.
     synchronized void members(Collection<String> ids) {
         if (members.size() != ids.size() || !members.containsAll(ids)) {
             members = Set.copyOf(ids);
@@ -55,7 +55,7 @@ final class CommonCapabilities {
         }
     }
 
-    /// A member has told what it can take. It may be one that is about to be added.
+    /// Records the capabilities reported by a member, or by one that is about to be added.
     synchronized void heard(String id, Capabilities told) {
         if (!told.equals(heard.put(id, told))) {
             update();
@@ -75,7 +75,7 @@ final class CommonCapabilities {
         return heard.getOrDefault(id, Capabilities.UNSAID);
     }
 
-    /// Refuses what came with a format of commands that a member does not read.
+    /// Rejects a command whose format some member cannot read.
     void requireRead(int format) {
         if (format > now().commandFormat()) {
             throw new ConcordException.Unavailable(
@@ -97,7 +97,7 @@ final class CommonCapabilities {
                         .collect(Collectors.joining(", "));
     }
 
-    /// Refuses a member that is to be added and does not read what the others write.
+    /// Rejects a new member that cannot read the format the cluster writes.
     void requireReads(String id, Capabilities told) {
         int format = now().commandFormat();
         if (told.commandFormat() < format) {

@@ -21,27 +21,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A member's directory, held by one process at a time.
+/// A member's data directory, locked by one process at a time.
 ///
-/// | file | what it is |
+/// | file | content |
 /// |---|---|
 /// | `lock` | locked while a process has the directory open; holds its process id |
 /// | `format` | see [FormatFile] |
-/// | `cluster` | the id of the cluster that the member belongs to |
-/// | `formation` | with whom the member has formed its cluster, or who has added it; none when it began alone |
+/// | `cluster` | the id of the member's cluster |
+/// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
 /// | `raft/` | Ratis' log, metadata and snapshots |
-/// | `repaired/` | copies of log files from before their torn end was cut |
+/// | `repaired/` | copies of log segments from before their torn tail was truncated |
 /// | `recovering/`, `replaced/` | see [Replacement] |
 final class DataDirectory implements AutoCloseable, Formation.Disk {
 
-    /// The version of the layout.
+    /// The version of the directory layout.
     static final String FORMAT = "1";
 
-    /// In the file `format`: the cluster whose Raft group has files here. Releases that do not know
-    /// it leave it as it is.
+    /// The key in the `format` file that names the cluster whose Raft group has files here.
+    /// Releases that do not know the key preserve it.
     private static final String GROUP_NOTE = "group";
 
-    /// What Ratis calls the directory of a group.
+    /// The name Ratis gives a group's directory.
     private static final Pattern GROUP =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -53,9 +53,9 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         this.lockFile = lockFile;
     }
 
-    /// Opens a directory, making it when it is missing.
+    /// Opens a directory, creating it if it is missing.
     ///
-    /// @throws ConcordException.OpenFailed when another process has it, it cannot be written, or it
+    /// @throws ConcordException.OpenFailed if it is locked by another process, is not writable, or
     ///   belongs to another member or a newer version
     static DataDirectory open(Path path, String node, String cluster) {
         Path root = path.toAbsolutePath().normalize();
@@ -106,7 +106,7 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         if (Files.exists(path)) {
             return Optional.of(ClusterId.parse(Files.readString(path).strip()));
         }
-        // Before there was such a note a directory had one Raft group, named after the cluster.
+        // A directory without this file has a single Raft group, named after its cluster.
         List<ClusterId> groups = groups();
         if (groups.size() > 1) {
             throw new ConcordException.OpenFailed(
@@ -133,7 +133,7 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         }
     }
 
-    /// Notes, for good, which cluster the member belongs to.
+    /// Durably records the cluster that the member belongs to.
     void join(ClusterId cluster) throws IOException {
         writeDurably(root.resolve("cluster"), cluster + "\n");
     }
@@ -155,9 +155,9 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         force(root);
     }
 
-    /// The settings for what is here already, or comes from other members: they allow values as
-    /// large as any that may be in the log, whatever is allowed now, and as large as members accept
-    /// that say nothing else.
+    /// Returns the settings for stored and replicated data. The value limit is raised to the
+    /// largest this directory has ever had, since the log may hold such values, and at least to the
+    /// default, which other members may use.
     Settings carrying(Settings settings) throws IOException {
         FormatFile format = new FormatFile(root);
         String name = Settings.VALUE_MAX_BYTES.name();
@@ -172,12 +172,12 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
                 .build();
     }
 
-    /// Whether the files of a cluster's Raft group were here, durably, before it began.
+    /// Whether the files of this cluster's Raft group were recorded as durably created.
     boolean hasHad(ClusterId group) throws IOException {
         return new FormatFile(root).get(GROUP_NOTE).filter(group.toString()::equals).isPresent();
     }
 
-    /// Notes, for good, that they are.
+    /// Durably records that the group's files exist.
     void noteGroup(ClusterId group) throws IOException {
         if (!hasHad(group)) {
             new FormatFile(root).put(GROUP_NOTE, group.toString());
@@ -188,7 +188,7 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         return root.resolve("raft");
     }
 
-    /// Where Ratis keeps what it has of a cluster.
+    /// The directory of a cluster's Raft group.
     Path group(ClusterId cluster) {
         return raft().resolve(cluster.toString());
     }
@@ -231,11 +231,11 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         try {
             return channel.tryLock();
         } catch (OverlappingFileLockException e) {
-            return null; // held by this very process
+            return null; // held by this process
         }
     }
 
-    /// Replaces a file as a whole, durably.
+    /// Replaces a file atomically and durably.
     static void writeDurably(Path path, CharSequence text) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         Files.writeString(temporary, text);
@@ -244,7 +244,7 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         force(path.resolveSibling("."));
     }
 
-    /// Makes a file's content, or a directory's names, survive a loss of power.
+    /// Fsyncs a file's content or a directory's entries.
     static void force(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
@@ -277,7 +277,7 @@ final class DataDirectory implements AutoCloseable, Formation.Disk {
         closeQuietly(lockFile);
     }
 
-    /// A directory and all that is in it, parents first.
+    /// A directory and all its descendants, parents first.
     static List<Path> tree(Path root) throws IOException {
         if (!Files.exists(root)) {
             return List.of();

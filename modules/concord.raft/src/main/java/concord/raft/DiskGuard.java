@@ -9,17 +9,17 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the disk from becoming full, so that a full disk is an answer and not an accident.
+/// Keeps the disk from filling up, so that low space causes a clean error instead of a crash.
 ///
-/// Old log goes first: a snapshot takes its place while there is still room for one. Then writes
-/// are refused as [DiskRoom] says, and accepted again when there is room.
+/// The log is compacted first, while there is still space for a snapshot. Then writes are rejected
+/// at the thresholds of [DiskRoom], and accepted again when space is freed.
 final class DiskGuard {
 
-    /// Less log is not worth a snapshot: it is cut by whole files.
+    /// A smaller log is not worth a snapshot, because only whole segments are deleted.
     private static final long MIN_LOG_BYTES = 8L << 20;
 
-    /// While the disk is full the data may become less, and only a snapshot shows it. They are so
-    /// far apart at least, and ten times as far as one takes.
+    /// Data may shrink while the disk is full, and only a snapshot reclaims the space. Attempts are
+    /// at least this far apart, and at least ten times the duration of a snapshot.
     private static final long TRY_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Path directory;
@@ -59,7 +59,7 @@ final class DiskGuard {
                 + " or delete keys, and writes will be accepted again";
     }
 
-    /// Looks at the disk. Called in short intervals by one thread.
+    /// Checks the free space. Called periodically by one thread.
     void check() throws IOException {
         long usable = room.usableBytes();
         if (makeRoom(usable)) {
@@ -72,12 +72,12 @@ final class DiskGuard {
         }
         if (now == null) {
             pending.resume(Admission.Guard.DISK);
-            refused = null; // who sees that there is room is accepted
+            refused = null; // after resuming, so a caller that sees this status is accepted
             observer.on(new Event.DiskFreed(directory, usable));
             return;
         }
         pending.pause(Admission.Guard.DISK, now, () -> new ConcordException.Unavailable(message()));
-        refused = now; // who sees that it is full is refused
+        refused = now; // after pausing, so a caller that sees this status is rejected
         if (before == null) {
             observer.on(new Event.DiskFull(directory, usable, room.reserveBytes()));
         }
@@ -87,15 +87,14 @@ final class DiskGuard {
         if (usable < room.reserveBytes() / 2) {
             return Refused.ALL;
         }
-        // A snapshot that is being written is about to make room.
+        // A snapshot in progress is about to free space.
         boolean isFull = usable < room.reserveBytes() && (isFull() || !snapshots.isWriting());
         return isFull ? Refused.GROWTH : null;
     }
 
-    /// Has a snapshot made before there is no room for one, if the log that it replaces is worth
-    /// it.
+    /// Triggers a snapshot while there is still space for one, if it replaces enough log.
     ///
-    /// @return whether that is under way, and may suffice
+    /// @return whether a snapshot is in progress and may free enough space
     private boolean makeRoom(long usable) {
         long log = snapshots.logBytes();
         long next = Math.max(log, snapshots.lastBytes());

@@ -5,14 +5,14 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The room on the disk of a data directory, and what of it is reserved (`limits.disk-reserve`).
+/// The free space on a data directory's disk, relative to `limits.disk-reserve`.
 ///
-/// | room | what happens |
+/// | free space below | effect |
 /// |---|---|
-/// | less than twice the reserve | the log and old snapshots are kept only as far as they are needed |
-/// | less than the reserve | what adds data is refused |
-/// | less than half of it | everything is refused: the rest is for what is under way and the next start |
-/// | less than a quarter | a snapshot that is being written is given up |
+/// | twice the reserve | only the necessary log and snapshots are retained |
+/// | the reserve | writes that add data are rejected |
+/// | half the reserve | all writes are rejected; the rest is for pending writes and the next start |
+/// | a quarter of the reserve | a snapshot in progress is aborted |
 final class DiskRoom {
 
     private final FileStore disk;
@@ -39,7 +39,7 @@ final class DiskRoom {
         return usableBytes() < reserveBytes / 4;
     }
 
-    /// Whether so much can be written that the reserve stays.
+    /// Whether this many bytes can be written without using the reserve.
     boolean has(long bytes) throws IOException {
         return usableBytes() - bytes >= reserveBytes;
     }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The file `format` of a data directory, whose lines are `name=value`: the version of the layout,
-/// the member's name and its cluster's, the largest `limits.value-max-bytes` that it has had, and
-/// the cluster whose Raft group has files here. Names that are not known are kept.
+/// The `format` file of a data directory. Its `name=value` lines hold the layout version, the
+/// member and cluster names, the largest `limits.value-max-bytes` ever used, and the cluster whose
+/// Raft group has files here. Unknown names are preserved.
 final class FormatFile {
 
     private final Path root;
@@ -22,10 +22,10 @@ final class FormatFile {
         this.path = root.resolve("format");
     }
 
-    /// Writes the file where there is none.
+    /// Validates the file, or creates it if it is missing.
     ///
-    /// @throws ConcordException.OpenFailed when the directory is another member's or has a newer
-    ///   format
+    /// @throws ConcordException.OpenFailed if the directory belongs to another member or has a
+    ///   newer format
     void require(String format, String node, String cluster) throws IOException {
         Map<String, String> ours =
                 Map.of("format", format, "node.id", node, "cluster.name", cluster);

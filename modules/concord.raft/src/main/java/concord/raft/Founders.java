@@ -23,33 +23,34 @@ import org.apache.ratis.server.storage.StorageImplUtils;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.SizeInBytes;
 
-/// Who the members of a Raft group are before its log says so.
+/// Reads and writes the membership stored with a Raft group, including the initial membership that
+/// precedes the log.
 ///
-/// Ratis keeps them only with the first entry that is committed. A member that is killed after its
-/// first vote and before that would take up a group of nobody, in which nobody is ever elected.
+/// Ratis stores the membership only when the first entry is committed. A member killed between its
+/// first vote and that commit would restart with an empty group, which can never elect a leader.
 final class Founders {
 
-    /// What Ratis leaves behind of its lock on a group.
+    /// The lock file that Ratis leaves behind in a group.
     static final String LOCK = "in_use.lock";
 
-    /// Where Ratis keeps the last configuration that was applied.
+    /// The file in which Ratis stores the last applied configuration.
     private static final String CONFIGURATION = "raft-meta.conf";
 
-    /// What Ratis calls the directory of a group's log.
+    /// The name of a group's log directory.
     private static final String CURRENT = "current";
 
     private static final Pattern LATER_SEGMENT = Pattern.compile("log_(inprogress_)?[1-9].*");
 
-    /// Before every entry. Ratis reads no configuration at -1, where a log without entries ends.
+    /// A position before every entry. Ratis ignores a configuration at -1, the end of an empty log.
     private static final TermIndex BEGINNING = TermIndex.valueOf(0, -2);
 
     private Founders() {}
 
-    /// Keeps them in a group that has not begun, and makes its files where there are none. No
-    /// server may have the group open. What it has voted stays.
+    /// Stores the initial members of a group that has not started, creating its files if needed. A
+    /// stored vote is preserved. No server may have the group open.
     ///
     /// @param group the directory of the group
-    /// @throws ConcordException.OpenFailed when what the group keeps cannot be read
+    /// @throws ConcordException.OpenFailed if the stored membership is unreadable
     static void keep(Path group, Collection<Peer> founders) throws IOException {
         if (hasBegun(group)) {
             return;
@@ -63,15 +64,15 @@ final class Founders {
         Files.deleteIfExists(group.resolve(LOCK));
     }
 
-    /// Forgets who the members are, as in a group that has heard nothing yet.
+    /// Deletes the stored membership, as if the group had not received anything yet.
     static void forget(Path group) throws IOException {
         Path current = group.resolve(CURRENT);
         Files.delete(current.resolve(CONFIGURATION));
         DataDirectory.force(current);
     }
 
-    /// Whether a group has ever committed an entry, as far as its files tell: it keeps who its
-    /// members are, or has a snapshot, or a log of which the beginning is gone.
+    /// Whether the files show that a group has started: it has a stored membership, a snapshot, or
+    /// a log segment other than the first.
     static boolean hasBegun(Path group) throws IOException {
         return members(group).isPresent()
                 || hasAny(
@@ -85,7 +86,7 @@ final class Founders {
         return members(group).filter(it -> it.getLogEntryIndex() >= 0).isPresent();
     }
 
-    /// Whether a directory is there and has a file of such a name.
+    /// Whether a directory exists and contains a file with a matching name.
     static boolean hasAny(Path directory, Pattern name) throws IOException {
         if (!Files.isDirectory(directory)) {
             return false;
@@ -96,10 +97,10 @@ final class Founders {
         }
     }
 
-    /// Who the members of a group are by the last configuration that was applied, or by its
-    /// founders; empty when it keeps neither.
+    /// The last applied configuration of a group, or else its initial one; empty if neither is
+    /// stored.
     ///
-    /// @throws ConcordException.OpenFailed when it keeps something that cannot be read
+    /// @throws ConcordException.OpenFailed if the file is unreadable
     static Optional<RaftConfiguration> members(Path group) {
         Path file = group.resolve(CURRENT).resolve(CONFIGURATION);
         if (!Files.exists(file)) {
@@ -119,7 +120,7 @@ final class Founders {
         }
     }
 
-    /// Ratis' files of a group, in its hands until they are closed.
+    /// Opens Ratis' storage of a group, which stays locked until it is closed.
     static RaftStorageImpl storage(Path group, RaftStorage.StartupOption option)
             throws IOException {
         RaftStorageImpl storage =
@@ -129,7 +130,7 @@ final class Founders {
         return storage;
     }
 
-    /// Writes the members of a group, as they are at an entry.
+    /// Writes the membership of a group as of a log position.
     static void write(RaftStorageImpl storage, Collection<Peer> members, TermIndex at)
             throws IOException {
         RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();

@@ -13,36 +13,36 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Gathers proposals into batches, so that Raft's cost is paid once for many.
+/// Batches proposals, so that many of them share the cost of one Raft round.
 ///
-/// A caller encodes its proposal into the open batch. When the line is idle the batch goes out at
-/// once: a lone caller waits for nobody. While something is in flight the batch grows; it goes out
-/// when it has become as much as all that is in flight, or is full, until [#MAX_IN_FLIGHT] are.
-/// Those who have just been answered often come back at once; a batch waits a fraction of a round
-/// for as many as there were, so that a crowd does not split into halves that each pay a round.
-/// Whatever waits, here or in flight, is bounded: beyond that callers wait for room or are refused.
+/// A caller encodes its proposal into the open batch. If nothing is in flight the batch is sent at
+/// once, so a single caller never waits. Otherwise the batch grows until it is full or as large as
+/// everything in flight; at most [#MAX_IN_FLIGHT] batches are in flight. Callers often write again
+/// right after a reply, so the next batch lingers for a fraction of a round until as many have
+/// returned. This keeps a group of callers from splitting into halves that each pay a round.
+/// Pending data is bounded: beyond the limit, callers block or are rejected.
 ///
-/// The line leads to the leader, wherever that is. A batch that has gone out stays in flight until
-/// it is applied here: when the line breaks, all of them go out again on the next one, in the same
-/// order and with the same numbers, and the state machine lets each take effect once.
+/// A [Line] carries batches to the current leader. A batch stays in flight until it is applied
+/// locally. If the connection fails, all in-flight batches are resent on the next one, in the same
+/// order and with the same sequence numbers, and the state machine applies each exactly once.
 ///
-/// One thread at a time submits, so that the order of proposals is the order of the log.
+/// Only one thread submits at a time, so that log order equals proposal order.
 final class GroupCommitter {
 
-    /// How much a batch holds. A single larger proposal has a batch of its own.
+    /// The capacity of a batch. A larger proposal gets a batch of its own.
     static final int BATCH_BYTES = 256 << 10;
 
     static final int MAX_IN_FLIGHT = 4;
 
-    /// Below this a batch costs Raft more than it saves its callers in waiting.
+    /// Sending a smaller batch early costs Raft more than it saves its callers in latency.
     private static final int WORTH_SENDING_BYTES = 16 << 10;
 
-    /// A batch waits for those who may come back for this part of the time that theirs took.
+    /// A batch lingers for returning callers for the previous round's duration divided by this.
     private static final int ROUND_PER_GATHERING = 8;
 
     private static final long GATHERING_MAX_NANOS = 1_000_000;
 
-    /// A way to the leader.
+    /// A connection to the leader.
     @FunctionalInterface
     interface Line {
         /// Sends a batch, which may be lost. Does not block.
@@ -58,17 +58,17 @@ final class GroupCommitter {
     private final Backlog backlog;
     private final InFlightBatches inFlight;
 
-    /// How many proposals the open batch waits for.
+    /// The number of proposals the open batch lingers for.
     private int expected;
 
     private boolean submitting;
 
     private @Nullable Line line;
 
-    /// @param completer runs the callers' futures, off the threads of Raft; it is held while a
-    ///   batch waits for those who come back
-    /// @param session higher than any that this member has had before
-    /// @param store throws when the store may not hold so many bytes more
+    /// @param completer completes the callers' futures, off Raft's threads; it is occupied while a
+    ///   batch lingers
+    /// @param session higher than any earlier session of this member
+    /// @param store throws if the store cannot hold the given number of additional bytes
     GroupCommitter(
             Executor completer,
             String node,
@@ -81,7 +81,7 @@ final class GroupCommitter {
         this.backlog = new Backlog(LogEntry.head(node, session), BATCH_BYTES);
     }
 
-    /// Takes a proposal in, waiting for room at most that long.
+    /// Accepts a proposal, waiting at most the given time for capacity.
     void propose(Proposal proposal, long patienceNanos) {
         int length = proposal.length();
         long size = Batch.size(proposal);
@@ -98,7 +98,7 @@ final class GroupCommitter {
         pump();
     }
 
-    /// Submits what may go. If another thread is at it, that thread will.
+    /// Submits the batches that are ready, unless another thread is already doing so.
     private void pump() {
         lock.lock();
         if (submitting) {
@@ -146,16 +146,16 @@ final class GroupCommitter {
         return next;
     }
 
-    /// Whether the open batch need not wait for more: nothing is in flight and all who are waited
-    /// for are there, or it has become as much as all that is in flight. So a large crowd keeps two
-    /// halves moving instead of waiting as one, and batches still grow with the load.
+    /// Whether the open batch is ready: either nothing is in flight and all expected callers have
+    /// returned, or it is as large as everything in flight. Many callers thus keep two halves
+    /// pipelined instead of waiting together, and batches still grow with the load.
     private boolean isWorthSending() {
         return inFlight.isEmpty()
                 ? backlog.openCount() >= expected
                 : backlog.openBytes() >= Math.max(inFlight.bytes(), WORTH_SENDING_BYTES);
     }
 
-    /// Sends on this line from now on, first what is in flight.
+    /// Switches to a new connection and first resends the batches in flight.
     void connect(Line to) {
         lock.lock();
         try {
@@ -167,7 +167,7 @@ final class GroupCommitter {
         pump();
     }
 
-    /// Sends no more until the next [#connect].
+    /// Stops sending until the next [#connect].
     void disconnect() {
         lock.lock();
         try {
@@ -177,7 +177,7 @@ final class GroupCommitter {
         }
     }
 
-    /// The batch in flight that an entry holds, or null when it is none of this process.
+    /// The in-flight batch with this origin, or null if this process has none.
     @Nullable Batch find(Origin origin) {
         if (!origin.isKnown()) {
             return null;
@@ -190,7 +190,7 @@ final class GroupCommitter {
         }
     }
 
-    /// A batch was applied; its answers are in its proposals.
+    /// Completes an applied batch, whose proposals now hold their replies.
     void applied(Batch batch) {
         if (batch.settle()) {
             applied.incrementAndGet();
@@ -210,7 +210,7 @@ final class GroupCommitter {
         }
     }
 
-    /// The leader does not take an entry of ours, and no other one will: its callers hear it.
+    /// Fails the callers of an entry that the leader rejected, as any other leader would.
     void refused(Origin origin, String why) {
         @Nullable Batch batch;
         boolean isUnwritten;
@@ -234,7 +234,7 @@ final class GroupCommitter {
         }
     }
 
-    /// The state has jumped forward, by a snapshot of another member, to this entry of ours.
+    /// Fails the batches up to `last`, which were skipped by installing another member's snapshot.
     void overtaken(Origin last) {
         List<Batch> taken;
         lock.lock();
@@ -251,9 +251,9 @@ final class GroupCommitter {
         taken.forEach(batch -> failed(batch, failure));
     }
 
-    /// Numbers anew what is in flight, in a session that comes after one that has turned out to be
-    /// higher: none of it was admitted. Only while there is no line. Each batch that was not
-    /// admitted asks for it; the first one counts.
+    /// Renumbers the in-flight batches in a new session, after the log turned out to hold a higher
+    /// session, so that none of them was admitted. Call only while disconnected. Every rejected
+    /// batch triggers a call; only the first has an effect.
     void beginSession(long higher) {
         lock.lock();
         try {
@@ -280,7 +280,7 @@ final class GroupCommitter {
         pump();
     }
 
-    /// Lets those who were just answered come back for the same batch, as far as they do at once.
+    /// Lingers briefly, so that callers that were just answered can join the same batch.
     private void gather(int crowd, long nanos) {
         long left = nanos;
         expected = crowd;
@@ -298,9 +298,9 @@ final class GroupCommitter {
         }
     }
 
-    /// Takes a proposal back that has not gone out.
+    /// Withdraws an unsent proposal.
     ///
-    /// @return false when it has, or is settled
+    /// @return false if it was already sent or settled
     boolean withdraw(Proposal proposal) {
         lock.lock();
         try {
@@ -314,9 +314,9 @@ final class GroupCommitter {
         }
     }
 
-    /// Fails the proposals whose time is over. Those that have gone out may still be committed.
+    /// Fails the proposals that have timed out. Those already sent may still be committed.
     ///
-    /// @param noLeader what is known when there is no line
+    /// @param noLeader the reason to report while disconnected
     void expire(long nanoTime, String noLeader) {
         List<Proposal> out = new ArrayList<>();
         List<Proposal> unsent = new ArrayList<>();
@@ -325,7 +325,7 @@ final class GroupCommitter {
         try {
             isConnected = line != null;
             if (!isConnected || !inFlight.isEmpty()) {
-                backlog.seal(); // so that its time counts too while nothing moves
+                backlog.seal(); // starts the open batch's timeout while nothing moves
             }
             inFlight.all().forEach(batch -> out.addAll(batch.over(nanoTime)));
             unsent.addAll(backlog.removeOver(nanoTime));
@@ -352,7 +352,7 @@ final class GroupCommitter {
         return Duration.ofNanos(proposal.limitNanos());
     }
 
-    /// Whether something is in flight that is not back.
+    /// Whether an unsettled batch is in flight.
     boolean isWaiting() {
         lock.lock();
         try {
@@ -362,17 +362,17 @@ final class GroupCommitter {
         }
     }
 
-    /// How many batches have come back.
+    /// The number of batches applied so far.
     long progress() {
         return applied.get();
     }
 
-    /// What waits here and in flight, and whether more is taken in.
+    /// The budget for unsent and in-flight proposals, which also controls admission.
     PendingRoom room() {
         return room;
     }
 
-    /// Refuses all that comes and fails all that is under way.
+    /// Rejects new proposals and fails all pending ones.
     void stop(String why) {
         room.end(why);
         List<Batch> unsent;

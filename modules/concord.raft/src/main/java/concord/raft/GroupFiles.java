@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
-/// The files of a member's Raft group, looked after before Ratis reads them.
+/// Creates and validates the files of a member's Raft group before Ratis reads them.
 ///
-/// Ratis takes what is missing for what has never been: it would start a member that has lost its
-/// log as one with an empty log, and let it vote. What that member had acknowledged, with others
-/// that are down, would be gone. So the files are made first, then noted, and only then used; what
-/// is noted and missing was lost.
+/// Ratis treats missing files as never written: it would start a member that has lost its log with
+/// an empty one, and let it vote. Entries acknowledged only by that member and by others that are
+/// down would be lost. So the files are created first, then recorded, and only then used; a
+/// recorded file that is missing was lost.
 final class GroupFiles {
 
-    /// Where Ratis keeps its term and its vote.
+    /// The file in which Ratis stores its term and vote.
     private static final String VOTE = "raft-meta";
 
     private static final Pattern SEGMENT = Pattern.compile("log_.*");
@@ -35,10 +35,10 @@ final class GroupFiles {
         this.current = group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME);
     }
 
-    /// Makes them where the group has not begun. No server may have the group open.
+    /// Creates the files of a group that has not started. No server may have the group open.
     ///
-    /// @param founders the members that form the group; none when others tell this member of them
-    /// @throws ConcordException.OpenFailed when some of them were lost
+    /// @param founders the initial members; empty if this member learns them from the leader
+    /// @throws ConcordException.OpenFailed if files were lost
     void prepare(Collection<Peer> founders) throws IOException {
         requireAll();
         Founders.keep(group, founders);
@@ -48,7 +48,7 @@ final class GroupFiles {
         directory.noteGroup(cluster);
     }
 
-    /// @throws ConcordException.OpenFailed when some of them were lost
+    /// @throws ConcordException.OpenFailed if files were lost
     void requireAll() throws IOException {
         Received received = new Received(group);
         received.settle();
@@ -62,7 +62,7 @@ final class GroupFiles {
             if (!received.hasAny()) {
                 throw lost(current.resolve("log_*"));
             }
-            // A new member: with the first part of a snapshot Ratis keeps who the members are.
+            // A new member: Ratis stores the membership with the first chunk of a snapshot.
             Founders.forget(group);
         }
     }

@@ -3,12 +3,11 @@ package concord.raft;
 import concord.core.ConcordException;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses what adds data, and new watches, while the heap is nearly full of what is in use, so
-/// that a full heap is an answer and not the end of the process, and accepts them again when there
-/// is room.
+/// Rejects new watches and writes that add data while live objects nearly fill the heap, so that
+/// callers get an error instead of the process dying. Accepts them again when usage drops.
 ///
-/// What the store may hold has a bound of its own, which is met first: this one is for all else,
-/// such as requests, watches, and the application around an embedded member.
+/// The store has its own size limit, which is reached first. This guard covers everything else:
+/// requests, watches, and the application around an embedded member.
 final class HeapGuard implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -16,10 +15,10 @@ final class HeapGuard implements AutoCloseable {
     private static final int FULL_PERCENT = 85;
     private static final int FREE_PERCENT = 75;
 
-    /// How long it waits for a collection that shows room before it asks for one.
+    /// How long to wait for a garbage collection before requesting one.
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
-    /// A collection is asked for as seldom as keeps it to a fiftieth of the time.
+    /// Limits requested collections to one fiftieth of the running time.
     private static final int PAUSE_PER_COLLECTION = 50;
 
     private static final long MIB = 1 << 20;
@@ -28,7 +27,7 @@ final class HeapGuard implements AutoCloseable {
     private final HeapUse heap;
     private long askAt;
 
-    /// Why things are refused, or null while there is room.
+    /// The reason for rejecting requests, or null while there is enough heap.
     private volatile @Nullable String full;
 
     HeapGuard(PendingRoom pending) {
@@ -36,7 +35,8 @@ final class HeapGuard implements AutoCloseable {
         this.heap = new HeapUse(this::collected);
     }
 
-    /// After a collection. Only a full one says that there is no room, and any that there is.
+    /// Called after each collection. Only a full collection can prove that the heap is full; any
+    /// collection can prove that it is not.
     synchronized void collected(HeapUse.Left left) {
         if (left.full()) {
             askAt =
@@ -80,8 +80,8 @@ final class HeapGuard implements AutoCloseable {
         }
     }
 
-    /// Called in short intervals by one thread. A member that refuses writes may have too little to
-    /// do for a collection to come by itself, and would never learn that there is room.
+    /// Called periodically by one thread. A member that rejects writes may allocate too little to
+    /// trigger a collection, and would never notice that memory was freed.
     void check() {
         boolean ask;
         synchronized (this) {

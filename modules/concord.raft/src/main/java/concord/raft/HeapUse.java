@@ -16,24 +16,24 @@ import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
-/// How much of the heap is in use after each collection of the garbage in this process.
+/// Reports heap usage after each garbage collection.
 ///
-/// Only a full collection tells it exactly; after any other, some of it may be garbage. The JVM
-/// makes full ones when it runs short.
+/// The figure is exact only after a full collection; otherwise it may include garbage. The JVM runs
+/// full collections when memory gets low.
 final class HeapUse implements AutoCloseable {
 
-    /// What a collection has left.
+    /// Heap usage after a collection.
     ///
-    /// @param bytes in use
-    /// @param full whether all garbage is gone
-    /// @param millis how long it took
+    /// @param bytes the bytes in use
+    /// @param full whether all garbage was collected
+    /// @param millis the duration of the collection
     record Left(long bytes, boolean full, long millis) {
         boolean isAbove(int percent) {
             return bytes > maxBytes() / 100 * percent;
         }
     }
 
-    /// What collectors call a full collection.
+    /// The action names that collectors use for a full collection.
     private static final Set<String> FULL = Set.of("end of major GC", "end of GC cycle");
 
     private static final Set<String> POOLS =
@@ -45,7 +45,7 @@ final class HeapUse implements AutoCloseable {
     private final Consumer<Left> observer;
     private final NotificationListener listener = (notification, _) -> hear(notification);
 
-    /// @param observer hears of each collection, on a thread of the JVM
+    /// @param observer called after each collection, on a JVM thread
     HeapUse(Consumer<Left> observer) {
         this.observer = observer;
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
@@ -53,7 +53,7 @@ final class HeapUse implements AutoCloseable {
         }
     }
 
-    /// How large the heap may become.
+    /// The maximum heap size.
     static long maxBytes() {
         return Runtime.getRuntime().maxMemory();
     }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// The batches that have gone out and are not back, in the order of their numbers. A new line gets
-/// all of them again before anything else.
+/// Batches that were sent and are not yet applied, in sequence order. A new connection receives all
+/// of them again before anything else.
 ///
 /// Not thread-safe: the committer's lock guards it.
 final class InFlightBatches {
 
-    /// No more goes out while so much is: a leader has room for this and one more of every member,
-    /// and the disk is no quicker with more.
+    /// Sending pauses at this many bytes in flight. A leader has capacity for this plus one batch
+    /// per member, and more would not make the disk faster.
     static final int ENOUGH_BYTES = 8 << 20;
 
     private final String node;
@@ -23,7 +23,7 @@ final class InFlightBatches {
     private long sequence;
     private long bytes;
 
-    /// How many have gone out on the line that there is now.
+    /// The number of batches sent on the current connection.
     private int sent;
 
     InFlightBatches(String node, long session, int most) {
@@ -32,8 +32,8 @@ final class InFlightBatches {
         this.most = most;
     }
 
-    /// Sessions of a member have to ascend. A clock that went back is noticed when the first entry
-    /// is not admitted; the random part tells two starts in one millisecond apart.
+    /// A member's sessions must increase. A clock that went back is detected when the first entry
+    /// is not admitted; the random part distinguishes two starts in the same millisecond.
     static long newSession(long wallClockMillis) {
         return (wallClockMillis << 20) | ThreadLocalRandom.current().nextInt(1 << 20);
     }
@@ -46,7 +46,7 @@ final class InFlightBatches {
         return batches.size() == most || bytes >= ENOUGH_BYTES;
     }
 
-    /// How many bytes its commands have.
+    /// The encoded size of the commands in flight.
     long bytes() {
         return bytes;
     }
@@ -55,12 +55,12 @@ final class InFlightBatches {
         return List.copyOf(batches);
     }
 
-    /// There is a new line, on which nothing has gone out.
+    /// Marks all batches as unsent, for a new connection.
     void restart() {
         sent = 0;
     }
 
-    /// The next one that has to go out again, or null when all have.
+    /// The next batch to resend, or null if there is none.
     @Nullable Batch again() {
         while (sent < batches.size()) {
             Batch next = batches.get(sent++);
@@ -71,7 +71,7 @@ final class InFlightBatches {
         return null;
     }
 
-    /// A batch goes out for the first time, and gets its number.
+    /// Adds a batch that is sent for the first time, and assigns its sequence number.
     void launch(Batch batch) {
         batch.launch();
         batch.number(session, ++sequence);
@@ -80,7 +80,7 @@ final class InFlightBatches {
         bytes += batch.length();
     }
 
-    /// A batch is back.
+    /// Removes a settled batch.
     void land(Batch batch) {
         int place = batches.indexOf(batch);
         if (place >= 0) {
@@ -90,8 +90,8 @@ final class InFlightBatches {
         }
     }
 
-    /// The one of an origin, or null when it is none of these. One that is settled is none: its
-    /// number may be of an earlier session.
+    /// The batch with this origin, or null. Settled batches are skipped: their sequence numbers may
+    /// belong to an earlier session.
     @Nullable Batch find(Origin origin) {
         if (origin.session() == session && origin.node().equals(node)) {
             for (Batch batch : batches) {
@@ -103,15 +103,15 @@ final class InFlightBatches {
         return null;
     }
 
-    /// Those up to an entry.
+    /// The batches up to and including an entry.
     List<Batch> upTo(Origin last) {
         return last.session() == session
                 ? batches.stream().filter(it -> it.sequence() <= last.sequence()).toList()
                 : List.of();
     }
 
-    /// Begins a session, and numbers in it what is not settled. One that has begun already is left
-    /// as it is: of its numbers some may be in a log.
+    /// Starts a session and renumbers the unsettled batches. Does nothing if the session has
+    /// already started, because some of its sequence numbers may be in a log.
     void begin(long higher) {
         if (higher <= session) {
             return;

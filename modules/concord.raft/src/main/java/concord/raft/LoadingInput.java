@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 
-/// Reads a snapshot that is being loaded, and gives up when what it says does not fit the heap.
+/// Reads a snapshot for loading, and aborts if its contents do not fit in the heap.
 final class LoadingInput extends FilterInputStream {
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -26,7 +26,7 @@ final class LoadingInput extends FilterInputStream {
 
     /// Opens a file.
     ///
-    /// @param sum of all that is read
+    /// @param sum updated with all bytes read
     static InputStream open(Path file, MessageDigest sum) throws IOException {
         InputStream summed = new DigestInputStream(Files.newInputStream(file), sum);
         return new BufferedInputStream(new LoadingInput(summed, Files.size(file)), BUFFER_BYTES);

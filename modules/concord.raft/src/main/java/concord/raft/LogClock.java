@@ -3,24 +3,23 @@ package concord.raft;
 import concord.core.spi.Surroundings;
 import java.util.concurrent.TimeUnit;
 
-/// Log time: the clock that keys and leases expire by.
+/// Log time: the clock by which keys and leases expire.
 ///
-/// It runs with the machine's monotonic clock, not with the wall clock, so that neither a clock
-/// that jumps nor a new leader whose clock is hours away lengthens or shortens a life. Every member
-/// keeps the offset between the two, by what the leader tells it, and goes on from there when it
-/// leads. A member that is elected before it has heard of a leader since it started asks the
-/// others, and begins with its wall clock only when none of them knows. While it leads, log time
-/// moves towards the wall clock by at most a thousandth of the time that passes.
+/// It follows the monotonic clock, so that neither a wall clock jump nor a new leader whose clock
+/// is hours off changes a TTL. Every member tracks the offset between its monotonic clock and the
+/// leader's log time, and continues from there when elected. A member elected before it has heard
+/// from any leader asks the others, and falls back to its wall clock only if none of them knows. On
+/// the leader, log time slews towards the wall clock by at most 0.1 % of elapsed time.
 ///
 /// Log time never goes back.
 final class LogClock {
 
-    /// How slowly log time follows the wall clock.
+    /// Elapsed milliseconds per millisecond of correction towards the wall clock.
     private static final long SLEW = 1_000;
 
     private final Surroundings surroundings;
 
-    /// From the monotonic clock to log time, in ms; of no meaning while not known.
+    /// Log time minus monotonic time, in ms; valid only when `known`.
     private long offset;
 
     private boolean known;
@@ -35,18 +34,19 @@ final class LogClock {
         return TimeUnit.NANOSECONDS.toMillis(surroundings.nanoTime());
     }
 
-    /// Log time now, as far as this member knows.
+    /// This member's estimate of the current log time.
     synchronized long now() {
         return Math.max(
                 newest, known ? offset + monotonicMillis() : surroundings.wallClock().millis());
     }
 
-    /// Whether that is by what a leader said, or by having led, and not by the wall clock alone.
+    /// Whether log time comes from a leader, or from having led, rather than from the wall clock
+    /// alone.
     synchronized boolean isKnown() {
         return known;
     }
 
-    /// An entry of this time was applied.
+    /// Records the time of an applied entry.
     synchronized void applied(long logTimeMillis) {
         newest = Math.max(newest, logTimeMillis);
         if (known) {
@@ -54,21 +54,20 @@ final class LogClock {
         }
     }
 
-    /// The leader has just said what time it is.
+    /// Adopts the time that the leader has just reported.
     synchronized void heard(long logTimeMillis) {
         offset = logTimeMillis - monotonicMillis();
         known = true;
     }
 
-    /// Another member that knows has just said what time it is. Where it is known here nothing
-    /// changes.
+    /// Adopts the time that another member has just reported, unless log time is already known.
     synchronized void told(long logTimeMillis) {
         if (!known) {
             heard(logTimeMillis);
         }
     }
 
-    /// On the leader: the time of an entry that is made now.
+    /// On the leader: the timestamp for a new entry.
     synchronized long stamp() {
         if (!known) {
             lead();
@@ -87,7 +86,7 @@ final class LogClock {
         }
     }
 
-    /// This member begins to lead: from here on log time runs by its monotonic clock.
+    /// Called when this member becomes leader: log time now follows its monotonic clock.
     synchronized void lead() {
         long monotonic = monotonicMillis();
         if (!known) {

@@ -5,24 +5,24 @@ import concord.core.spi.Origin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// What stands in one entry of the Raft log: a head, then the commands of a batch one after the
-/// other.
+/// One entry of the Raft log: a header, followed by the commands of a batch.
 ///
-/// | version | since | head |
+/// | version | since | header |
 /// |---|---|---|
-/// | 1 | 0.1.0 | version (1 byte), version of the commands' encoding (1), log time in ms (8) |
+/// | 1 | 0.1.0 | version (1 byte), command format (1), log time in ms (8) |
 /// | 2 | 0.1.0 | the same, then flags (1), session (8), sequence (8), length of the member's name (1), its name |
 ///
-/// Log time is stamped by the leader. The flag [#CHECK] asks every member to hash its state there.
+/// The leader stamps the log time. The flag `CHECK` asks every member to hash its state at this
+/// entry.
 ///
-/// The format of the commands is the newest that all members read when the entry is sent. A new
-/// version of the head comes with a new format of commands, and is written only with that or a
-/// newer one: so no member is sent a head that it does not read.
+/// The command format is the newest that all members read when the entry is sent. A new header
+/// version is introduced with a new command format and written only from that format on, so no
+/// member receives a header that it cannot read.
 ///
 /// @param commandFormat the version of the commands' encoding
-/// @param logTimeMillis the leader's log time when the entry was made
+/// @param logTimeMillis the leader's log time when the entry was created
 /// @param isCheck whether members hash their state at this entry
-/// @param origin who proposed it
+/// @param origin the proposing member, session and sequence number
 /// @param commands the commands
 record LogEntry(
         int commandFormat,
@@ -41,7 +41,7 @@ record LogEntry(
     private static final int SEQUENCE_OFFSET = SESSION_OFFSET + Long.BYTES;
     private static final int NODE_OFFSET = SEQUENCE_OFFSET + Long.BYTES;
 
-    /// A head as the entries of one member have it, but for time, sequence and format.
+    /// The header template for a member's entries; time, sequence and format are filled in later.
     static byte[] head(String node, long session) {
         byte[] name = node.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(NODE_OFFSET + 1 + name.length)
@@ -64,24 +64,24 @@ record LogEntry(
         return entry;
     }
 
-    /// Writes the format of the commands into a head. Those of an older one have the same bytes.
+    /// Writes the command format into a header. Commands of older formats keep their encoding.
     static void format(byte[] entry, int commandFormat) {
         entry[FORMAT_OFFSET] = (byte) commandFormat;
     }
 
-    /// Writes the time into a head.
+    /// Writes the log time into a header.
     static void stamp(byte[] entry, long logTimeMillis) {
         ByteBuffer.wrap(entry).putLong(TIME_OFFSET, logTimeMillis);
     }
 
-    /// Writes the place in its session into a head.
+    /// Writes the session and sequence number into a header.
     static void number(byte[] entry, long session, long sequence) {
         ByteBuffer.wrap(entry).putLong(SESSION_OFFSET, session).putLong(SEQUENCE_OFFSET, sequence);
     }
 
     /// Reads an entry.
     ///
-    /// @throws ConcordException.Damaged when it is not one of a known version
+    /// @throws ConcordException.Damaged if it is truncated or has an unknown version
     static LogEntry read(ByteBuffer entry) {
         if (entry.remaining() < FLAGS_OFFSET) {
             throw new ConcordException.Damaged(

@@ -6,8 +6,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// What a member knows of its log and Ratis forgets when it ends: that entries were committed, and
-/// how far the log is synced.
+/// Log state that Ratis loses on restart: whether any entries were committed, and how far the log
+/// is synced.
 final class LogFacts implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -29,16 +29,16 @@ final class LogFacts implements AutoCloseable {
         return server.getDivision(id).getRaftLog();
     }
 
-    /// Tells Ratis of commits, before this member stands for election.
+    /// Restores Ratis' knowledge of commits before this member stands for election.
     ///
-    /// A candidate that has committed entries counts no vote of a member with an empty log: that
-    /// one may have lost them. Ratis does not know after a start that there were any, unless there
-    /// is a snapshot. Where a configuration was applied, the first entry is committed.
+    /// A candidate with committed entries ignores votes from members with an empty log, since they
+    /// may have lost those entries. After a restart Ratis knows of commits only if there is a
+    /// snapshot. An applied configuration proves that the first entry is committed.
     void tellCommits() {
         if (!hadCommits) {
             return;
         }
-        // The thread is that of the follower, which has just been told to end.
+        // This is the follower's thread, which has just been interrupted.
         boolean wasInterrupted = Thread.interrupted();
         try {
             log().updateCommitIndex(RaftLog.LEAST_VALID_LOG_INDEX, 0, false);
@@ -51,7 +51,7 @@ final class LogFacts implements AutoCloseable {
         }
     }
 
-    /// Notes how far the log is synced. Called now and then by one thread.
+    /// Records how far the log is synced. Called periodically by one thread.
     void noteSynced() {
         try {
             synced.note(log().getFlushIndex());

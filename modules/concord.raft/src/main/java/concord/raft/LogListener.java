@@ -5,24 +5,24 @@ import java.util.Optional;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/// What the engine has to hear of the log.
+/// Callbacks from the state machine to the engine.
 interface LogListener {
-    /// The batch of this member that an entry holds, or null when it is of no caller here.
+    /// The local batch with this origin, or null if no local caller waits for it.
     @Nullable Batch find(Origin origin);
 
-    /// A batch was applied, and its answers are in its proposals.
+    /// A batch was applied, and its proposals hold their replies.
     void onApplied(Batch batch);
 
     /// An entry of this member was not admitted.
     void onNotAdmitted(Origin origin, Optional<Origin> last);
 
-    /// An entry was applied, which took so long.
+    /// An entry was applied in the given time.
     void onTimed(long index, int commands, long nanos);
 
     /// Everything up to an index is applied.
     void onAdvanced(long index);
 
-    /// Members are to hash their state, which is at this index now.
+    /// The log requests a hash of the state, which is now at this index.
     void onCheck(long index);
 
     /// The state was replaced by another member's snapshot.
@@ -34,12 +34,12 @@ interface LogListener {
 
     void onLeaderChanged(String leader);
 
-    /// A configuration was applied: the members may be others.
+    /// A configuration was applied, so the membership may have changed.
     void onMembersChanged(RaftConfiguration configuration);
 
     /// This member can no longer be trusted.
     void onFailed(String reason, Throwable cause);
 
-    /// The largest entry that all members take, in bytes.
+    /// The largest entry that all members accept, in bytes.
     long entryMaxBytes();
 }

@@ -33,8 +33,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/// Core's machine in the shape that Ratis drives. Applies in order and at once: a future that
-/// failed or came late would let Ratis go on without the entry.
+/// Adapts core's state machine to Ratis. Entries are applied in order and synchronously: a failed
+/// or late future would let Ratis continue without the entry.
 final class LogMachine extends BaseStateMachine
         implements StateMachine.EventApi,
                 StateMachine.LeaderEventApi,
@@ -58,7 +58,7 @@ final class LogMachine extends BaseStateMachine
     private volatile boolean ended;
     private volatile boolean hasPassed;
 
-    /// The last entry that was applied, where others have passed since.
+    /// The last entry actually applied, if later ones were skipped.
     private volatile @Nullable TermIndex last;
 
     private volatile boolean isLoading;
@@ -102,22 +102,22 @@ final class LogMachine extends BaseStateMachine
             return null;
         }
         setLastAppliedTermIndex(loaded.at());
-        clock.applied(loaded.logTimeMillis()); // there may be no entry behind it that tells
+        clock.applied(loaded.logTimeMillis()); // no later entry may exist to provide it
         listener.onAdvanced(loaded.at().getIndex());
         return loaded.at();
     }
 
-    /// Called by Ratis before it puts another member's snapshot in the place of the state. Refuses
-    /// it while the one before is being loaded, and then it is sent again.
+    /// Called by Ratis before it installs another member's snapshot. Throws while the previous
+    /// snapshot is still loading, and the leader then sends it again.
     @Override
     public void pause() {
         try {
             transfers = received.force();
-            // In this order: the one before may be in its place, and loaded, in the next moment.
+            // Order matters: the previous snapshot may be installed and loaded at any moment.
             if (!snapshots.isNewerThere()
                     && !isLoading
                     && getLifeCycleState() == LifeCycle.State.PAUSED) {
-                received.settle(); // the one before did not get into its place
+                received.settle(); // the previous snapshot was not installed
                 return;
             }
         } catch (IOException e) {
@@ -127,7 +127,7 @@ final class LogMachine extends BaseStateMachine
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
-    /// Called by Ratis when that snapshot is there.
+    /// Called by Ratis when the received snapshot is installed.
     @Override
     public void reinitialize() throws IOException {
         isLoading = true;
@@ -153,8 +153,7 @@ final class LogMachine extends BaseStateMachine
         }
     }
 
-    /// What else was received, and not in full. Where it cannot be deleted it stays until the next
-    /// start.
+    /// Deletes the remains of incomplete transfers. On failure they stay until the next start.
     private void deleteReceived() {
         try {
             received.delete(transfers);
@@ -183,7 +182,7 @@ final class LogMachine extends BaseStateMachine
         return this;
     }
 
-    /// Called by Ratis before this member stands for election; see [RatisConfiguration].
+    /// Called by Ratis before this member stands for election; see `RatisConfiguration`.
     @Override
     public void notifyExtendedNoLeader(RoleInfoProto role) {
         LogFacts known = facts;
@@ -192,7 +191,7 @@ final class LogMachine extends BaseStateMachine
         }
     }
 
-    /// Notes how far the log is synced.
+    /// Records how far the log is synced.
     void noteSynced() {
         LogFacts known = facts;
         if (known != null) {
@@ -209,8 +208,8 @@ final class LogMachine extends BaseStateMachine
         }
     }
 
-    /// On the leader: stamps the entry with log time. The machine lets no time go back, whatever
-    /// order entries are stamped in.
+    /// On the leader: stamps the entry with log time. The state machine keeps time monotonic,
+    /// whatever order entries are stamped in.
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) {
         byte[] entry =
@@ -225,7 +224,7 @@ final class LogMachine extends BaseStateMachine
                         .setLogData(UnsafeByteOperations.unsafeWrap(entry))
                         .build();
         long most = listener.entryMaxBytes();
-        // Ratis would take one that is too large for itself as a reason to step down.
+        // Ratis would step down over an entry that exceeds its own limit.
         return entry.length <= most
                 ? transaction
                 : transaction.setException(
@@ -246,8 +245,8 @@ final class LogMachine extends BaseStateMachine
         }
     }
 
-    /// Ratis reads what is committed to its end before it closes, and keeps in memory what is not
-    /// applied: so it hears that this is.
+    /// Skips an entry but reports it as applied. Ratis reads all committed entries before it
+    /// closes, and would keep unapplied ones in memory.
     private CompletableFuture<Message> pass(TransactionContext transaction) {
         if (!hasPassed) {
             hasPassed = true;
@@ -278,7 +277,7 @@ final class LogMachine extends BaseStateMachine
             isPartial = true;
             end();
             if (e instanceof ConcordException.OpenFailed refused) {
-                machine.release(); // Ratis still reads the rest of the log, and needs room for it
+                machine.release(); // Ratis still reads the rest of the log, which needs heap
                 listener.onFailed(String.valueOf(refused.getMessage()), refused);
                 return DONE;
             }
@@ -290,18 +289,18 @@ final class LogMachine extends BaseStateMachine
                             + "). No further entries are applied, to protect the data; please"
                             + " report this with the log",
                     e);
-            // Whoever closes Ratis waits for this thread, and would for ever if it failed.
+            // Closing Ratis waits for this thread, and would hang if it threw.
             return DONE;
         }
     }
 
-    /// Applies nothing more. Ratis ends only when all that is committed is applied, which may be a
-    /// long replay; the log has it.
+    /// Stops applying entries. Ratis closes only after all committed entries are applied, which
+    /// could be a long replay; skipped entries remain in the log.
     void end() {
         ended = true;
     }
 
-    /// Makes a snapshot of what is applied now.
+    /// Takes a snapshot of the applied state.
     void makeSnapshot() {
         synchronized (turn) {
             TermIndex at = lastWhole();
@@ -311,7 +310,7 @@ final class LogMachine extends BaseStateMachine
         }
     }
 
-    /// Where the state stands in the log; null when it may have a part of an entry.
+    /// The log position of the state; null if an entry may be partially applied.
     @Nullable TermIndex lastWhole() {
         if (isPartial) {
             return null;
@@ -319,7 +318,7 @@ final class LogMachine extends BaseStateMachine
         return hasPassed ? last : getLastAppliedTermIndex();
     }
 
-    /// Whether the state cannot go on with the log: then Ratis is about to end the member.
+    /// Whether the state can no longer follow the log, in which case Ratis is about to close.
     boolean isBroken() {
         return broken;
     }
@@ -348,8 +347,8 @@ final class LogMachine extends BaseStateMachine
         return batch.proposals().size();
     }
 
-    /// Called by Ratis when this member is removed. Snapshots are made when it is time, and the log
-    /// is cut behind those that are durable.
+    /// Called by Ratis when this member is removed. Only reports the last durable snapshot:
+    /// [Snapshots] schedules snapshots and log compaction.
     @Override
     public long takeSnapshot() {
         return snapshots.durableIndex();
@@ -358,7 +357,7 @@ final class LogMachine extends BaseStateMachine
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         if (ended) {
-            return; // what was before it may not be applied
+            return; // earlier entries may have been skipped
         }
         updateLastAppliedTermIndex(term, index);
         listener.onAdvanced(index);

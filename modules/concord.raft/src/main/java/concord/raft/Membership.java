@@ -29,12 +29,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Shows and changes the members, on the leader.
+/// Lists and changes the membership, on the leader.
 final class Membership {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
-    /// How long a new member may take until it listens: it may have been started a moment ago.
+    /// How long to wait for a new member to listen: it may have only just started.
     private static final Duration GREETING_LIMIT = Duration.ofSeconds(10);
 
     private static final Duration CHANGE_LIMIT = Duration.ofMinutes(30);
@@ -100,7 +100,7 @@ final class Membership {
         return List.copyOf(members.values());
     }
 
-    /// @param replaced the member that is to go afterwards, empty for none
+    /// @param replaced the member to be removed afterwards, or empty
     void add(String id, String address, String replaced) {
         Peer peer = new Peer(id, Endpoint.parse("the address of the new member", address));
         Collection<RaftPeer> before = voters();
@@ -117,8 +117,8 @@ final class Membership {
         Answers.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
     }
 
-    /// Refuses one member too many. Where another is to go there may be one more for a while: at no
-    /// time are there fewer voters than before.
+    /// Enforces the member limit. A replacement may exceed it by one temporarily, so that the
+    /// number of voters never drops.
     static void requireRoom(Collection<RaftPeer> before, String replaced) {
         boolean isReplaced =
                 before.stream().anyMatch(peer -> peer.getId().toString().equals(replaced));
@@ -132,7 +132,7 @@ final class Membership {
         }
     }
 
-    /// Asks the new member whether it is one, and tells it where it belongs.
+    /// Verifies the new member's identity and tells it which cluster to join.
     private void invite(Peer peer) {
         Introduction other = greet(peer);
         if (!other.node().equals(peer.id())) {
@@ -221,7 +221,7 @@ final class Membership {
         Answers.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
     }
 
-    /// Hands over, for this member is to be removed.
+    /// Transfers leadership before this member is removed.
     void handOver() {
         succession.handTo(
                 succession
@@ -316,7 +316,7 @@ final class Membership {
         return new String(bytes, StandardCharsets.US_ASCII);
     }
 
-    /// Carries out what another member was asked for.
+    /// Executes a membership request, which another member may have forwarded.
     JsonNode answer(JsonNode request) {
         ObjectNode answer = Json.object();
         switch (request.path("do").asText()) {

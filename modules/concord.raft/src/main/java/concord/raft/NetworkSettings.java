@@ -19,23 +19,23 @@ import java.util.Optional;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
 
-/// What the settings say of the network, checked together.
+/// The network settings, validated together.
 ///
 /// @param settings all settings
-/// @param members those that `cluster.members` names, if it does
-/// @param self this member, at the address where the others reach it
+/// @param members the value of `cluster.members`, if set
+/// @param self this member, at its advertised address
 record NetworkSettings(Settings settings, Optional<MemberList> members, Peer self) {
 
     private static final long KEPT_LOG_MAX_BYTES = 64L << 20;
 
-    /// Whether the member is to be alone in its process and to open no port.
+    /// Whether the member is standalone and opens no port.
     static boolean isAlone(Settings settings) {
         return settings.get(RaftSettings.MEMBERS).isEmpty()
                 && settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.STATIC;
     }
 
-    /// How much log a member keeps at least when a snapshot has it: alone none, for there is no
-    /// reader; among others a part of what makes a snapshot, for a follower a little behind.
+    /// The minimum amount of log retained after a snapshot: none for a standalone member, and in a
+    /// cluster a fraction of the snapshot threshold, for slightly lagging followers.
     static long keptLogBytes(Settings settings) {
         return isAlone(settings)
                 ? 0
@@ -57,7 +57,7 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
         return new NetworkSettings(settings, members, self);
     }
 
-    /// The setting that says where the others reach this member.
+    /// The name of the setting that determines the advertised address.
     String addressSetting() {
         return !settings.get(RaftSettings.ADVERTISE).isEmpty()
                 ? RaftSettings.ADVERTISE.name()
@@ -82,7 +82,7 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
         return settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.STATIC;
     }
 
-    /// How many members form a new cluster.
+    /// The number of members required to form a new cluster.
     int expected() {
         int set = settings.get(RaftSettings.BOOTSTRAP_EXPECT);
         if (set > 0) {
@@ -119,7 +119,7 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
         };
     }
 
-    /// Ratis ends the whole process when it cannot listen; this looks first.
+    /// Fails early, with the operating system's reason, if the port cannot be bound.
     void requireFreePort() {
         String host = settings.get(RaftSettings.HOST);
         int port = settings.get(RaftSettings.PORT);
@@ -140,7 +140,7 @@ record NetworkSettings(Settings settings, Optional<MemberList> members, Peer sel
         }
     }
 
-    /// How members encrypt what they tell each other, null when they do not.
+    /// The TLS configuration between members, or null for plaintext.
     @Nullable GrpcTlsConfig tls(Surroundings surroundings) {
         return MemberFiles.of(
                         settings.get(RaftSettings.TLS_CERT),

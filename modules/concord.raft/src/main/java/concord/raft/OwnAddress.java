@@ -25,12 +25,12 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Sees to it that the cluster knows where this member is reached.
+/// Keeps the cluster informed of this member's address.
 ///
-/// The configuration in the log has an address of each member. One that is started at another says
-/// so to all that it finds, by the configuration and by discovery. They look whether it is there,
-/// and connect to it there from then on: so members that have all moved can elect a leader. The
-/// leader has the configuration changed.
+/// The configuration in the log holds each member's address. A member started at a different
+/// address announces it to all members that it finds through the configuration and discovery. They
+/// verify the address and use it from then on, so a leader can be elected even if all members have
+/// moved. The leader then updates the configuration.
 final class OwnAddress {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -41,10 +41,10 @@ final class OwnAddress {
                     + " are upgraded";
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
 
-    /// What came of telling the others.
+    /// The outcome of an announcement.
     ///
-    /// @param problem why they do not know this member where it is; empty when nothing is wrong
-    /// @param isFinal whether that is the leader's word
+    /// @param problem why the others did not accept the address; empty on success
+    /// @param isFinal whether the leader decided this
     private record Result(String problem, boolean isFinal) {
         static final Result FINE = new Result("", false);
     }
@@ -60,10 +60,10 @@ final class OwnAddress {
     private volatile Result result = Result.FINE;
     private long looked = System.nanoTime() - LOOK_EVERY_NANOS;
 
-    /// @param self this member, where it is reached
-    /// @param setting the setting that says so
-    /// @param addresses where the others are
-    /// @param silence how long a member may take to answer
+    /// @param self this member, at its advertised address
+    /// @param setting the setting that determines that address
+    /// @param addresses the addresses of the other members
+    /// @param silence the timeout for a reply
     OwnAddress(
             PeerNetwork network,
             Peer self,
@@ -81,7 +81,7 @@ final class OwnAddress {
         this.silence = silence;
     }
 
-    /// Called in short intervals by one thread.
+    /// Announces the address if needed. Called periodically by one thread.
     void look() {
         long now = System.nanoTime();
         if (now - looked < LOOK_EVERY_NANOS) {
@@ -112,8 +112,8 @@ final class OwnAddress {
         }
     }
 
-    /// Whether the configuration has this member where it is. One that is in none yet is on its
-    /// way.
+    /// Whether the configuration has this member's current address. Also true for a joining member
+    /// that is in no configuration yet.
     boolean isKnown() {
         return configured().map(self.address()::equals).orElse(true);
     }
@@ -126,7 +126,7 @@ final class OwnAddress {
                 .map(Peer::address);
     }
 
-    /// Why the others do not reach this member, as far as they have said.
+    /// The reported reason why the others cannot reach this member.
     Optional<String> problem() {
         String problem = result.problem;
         return problem.isEmpty()
@@ -141,12 +141,12 @@ final class OwnAddress {
                                 + problem);
     }
 
-    /// Why the leader does not have the address of this member changed, if it has refused.
+    /// The leader's reason for rejecting the address change, if it did.
     Optional<String> refusal() {
         return result.isFinal && !isKnown() ? problem() : Optional.empty();
     }
 
-    /// Tells everybody where this member is.
+    /// Announces this member's address to all known endpoints.
     private Result say() {
         List<Peer> others = network.others();
         Set<Endpoint> places = new LinkedHashSet<>(discovery.endpoints());
@@ -177,9 +177,9 @@ final class OwnAddress {
                 .orElse(Result.FINE);
     }
 
-    /// A follower of an older version does not look and has no objection.
+    /// Parses a reply. A follower of an older version neither verifies nor objects.
     ///
-    /// @return empty when there is no answer
+    /// @return empty if there is no reply
     private Optional<Result> result(CompletableFuture<byte[]> call) {
         try {
             JsonNode answer = Json.read(call.join());
@@ -203,7 +203,7 @@ final class OwnAddress {
                 + " raft.port)";
     }
 
-    /// Answers another member that says where it is.
+    /// Handles another member's address announcement.
     CompletionStage<byte[]> heard(String from, JsonNode message) {
         Peer peer =
                 new Peer(
@@ -236,7 +236,7 @@ final class OwnAddress {
                 : self.id() + " reaches member " + other.node() + " there";
     }
 
-    /// As the leader, has the configuration say where the members are.
+    /// On the leader, updates the configuration with the members' current addresses.
     private void correct() {
         Optional<RaftConfiguration> configuration = network.raft().configuration();
         if (network.leads().isEmpty() || configuration.isEmpty()) {

@@ -2,11 +2,11 @@ package concord.raft;
 
 import java.util.concurrent.TimeUnit;
 
-/// How long a line to the leader may carry batches of which none comes back.
+/// The stall timeout and reconnect delay for the route to the leader.
 ///
-/// It is counted from the last one that was applied, or from when the line was laid: a line that is
-/// only slow is not cut while it gets anything through. Each line that is cut has the next one wait
-/// twice as long, so that what is large gets through at last and is not sent for ever.
+/// The timeout runs from the last applied batch or from connecting, so a slow connection survives
+/// as long as it makes progress. Each timeout doubles the next one, so that a large batch
+/// eventually gets through instead of being resent forever.
 ///
 /// Not thread-safe.
 final class Patience {
@@ -23,16 +23,16 @@ final class Patience {
     private long since;
     private long progress;
 
-    /// A line was laid.
+    /// Records a new connection.
     void laid(long nanoTime) {
         since = nanoTime;
     }
 
-    /// Looks at a line.
+    /// Checks the connection for a stall.
     ///
-    /// @param applied how many batches have come back since the member started
-    /// @param isWaiting whether others are on their way
-    /// @return whether it is to be cut
+    /// @param applied the number of batches applied since the member started
+    /// @param isWaiting whether batches are in flight
+    /// @return whether the connection should be replaced
     boolean isOver(long nanoTime, long applied, boolean isWaiting) {
         if (applied != progress) {
             progress = applied;
@@ -44,11 +44,11 @@ final class Patience {
         return nanoTime - since > nanos;
     }
 
-    /// The line broke, or the leader refused what came on it.
+    /// Records that the connection failed or the leader rejected an entry.
     ///
-    /// @param applied how many batches have come back since the member started
-    /// @return how many ms to wait before the next one is laid: twice as long each time that
-    ///   nothing has come back in between
+    /// @param applied the number of batches applied since the member started
+    /// @return the delay in ms before reconnecting, which doubles with each failure without
+    ///   progress
     long broken(long applied) {
         if (applied != progressAtBreak) {
             progressAtBreak = applied;
@@ -59,7 +59,7 @@ final class Patience {
         return pause;
     }
 
-    /// The line was cut.
+    /// Records that a stalled connection was dropped.
     void cut() {
         nanos = Math.min(2 * nanos, MOST_NANOS);
     }

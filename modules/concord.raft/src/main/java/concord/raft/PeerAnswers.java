@@ -20,7 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// What a member answers to others. Only members of the same cluster hear more than who it is.
+/// Handles requests from other members. Callers outside the cluster can only ask for an
+/// introduction or take part in formation.
 final class PeerAnswers implements PeerService.Answers {
 
     private final PeerNetwork network;
@@ -30,7 +31,7 @@ final class PeerAnswers implements PeerService.Answers {
     private final Followers followers;
     private final RaftMode.Member member;
 
-    /// @param cluster the name that the settings give it
+    /// @param cluster the value of `cluster.name`
     PeerAnswers(
             PeerNetwork network,
             String node,
@@ -98,8 +99,9 @@ final class PeerAnswers implements PeerService.Answers {
         return network.id().filter(own -> own.toString().equals(request.cluster())).isPresent();
     }
 
-    /// A member that is in no term cannot vouch that there is no newer one: it may have lost its
-    /// log. The question may name a member: another one may be at the address by now.
+    /// Reports the current term. A member without a term cannot vouch that no newer one exists: it
+    /// may have lost its log. The request may name its recipient, because another member may have
+    /// taken over the address.
     private CompletionStage<byte[]> term(Request request) {
         String asked = text(request.content());
         if (!asked.isEmpty() && !asked.equals(node)) {
@@ -113,7 +115,7 @@ final class PeerAnswers implements PeerService.Answers {
                         new IllegalStateException(node + " has no term yet"));
     }
 
-    /// A member that has not heard it says so: its wall clock is no answer.
+    /// Reports the log time, or fails if it is unknown: the wall clock is no substitute.
     private CompletionStage<byte[]> clock() {
         return member.clock().isKnown()
                 ? done(number(member.clock().now()))

@@ -32,13 +32,13 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/// A member among others.
+/// Runs Raft as a member of a networked cluster.
 final class PeerNetwork extends RaftMode {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
-    /// How long opening waits for a leader. Without one the member is open all the same: it may be
-    /// the first of those that are started again.
+    /// How long startup waits for a leader. The member opens even without one, since it may be the
+    /// first to restart.
     private static final long READY_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long PAUSE_MILLIS = 10;
@@ -81,7 +81,7 @@ final class PeerNetwork extends RaftMode {
         network.requireFreePort();
         int expected = network.expected();
         GrpcTlsConfig tls = network.tls(surroundings);
-        // It begins to listen, so what the settings may be refused for comes before.
+        // Discovery starts listening, so all settings are validated before it.
         this.discovery = network.discovery(surroundings);
         this.links =
                 new Links(
@@ -204,7 +204,7 @@ final class PeerNetwork extends RaftMode {
         while (stopped.get() == null && System.nanoTime() < end) {
             try {
                 barrier.pass(Consistency.LEADER).get(50, TimeUnit.MILLISECONDS);
-                // It may lead in a moment, and then has to know what time it is.
+                // This member may be elected at any moment, and then needs the log time.
                 otherLeader().map(care::askClock).ifPresent(CompletableFuture::join);
                 if (ownAddress.isKnown()) {
                     return;
@@ -237,7 +237,7 @@ final class PeerNetwork extends RaftMode {
         ownAddress.look();
     }
 
-    /// A member that is being added knows no configuration that it belongs to yet.
+    /// Updates the member set, unless this member is still joining and not in the configuration.
     private void noteMembers() {
         List<String> all =
                 raft.configuration().map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
@@ -336,8 +336,8 @@ final class PeerNetwork extends RaftMode {
         super.membersChanged(configuration);
     }
 
-    /// Ratis ends a member that it knows to be removed. One that it only leaves alone, with no
-    /// leader for a while after it has had one, finds out itself.
+    /// Ratis closes a member that it knows was removed. A member that merely stops hearing from its
+    /// leader has to detect its removal itself.
     @Override
     Optional<Throwable> failure() {
         return removalQuestion.look(raft.failure(), care.hasLostItsLeader());

@@ -7,7 +7,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/// Room for what waits to be committed. Beyond its bound callers wait, or are refused.
+/// The memory budget for uncommitted proposals. When it is exhausted, callers block or are
+/// rejected.
 ///
 /// The committer's lock guards it: [#await] and [#release] need it held.
 final class PendingRoom {
@@ -19,7 +20,7 @@ final class PendingRoom {
     private long bytes;
     private int waiting;
 
-    /// @param store throws when the store may not hold so many bytes more
+    /// @param store throws if the store cannot hold the given number of additional bytes
     PendingRoom(ReentrantLock lock, long maxBytes, LongConsumer store) {
         this.lock = lock;
         this.changed = lock.newCondition();
@@ -27,9 +28,9 @@ final class PendingRoom {
         this.maxBytes = maxBytes;
     }
 
-    /// Takes room for a proposal, waiting for it at most that long.
+    /// Reserves capacity for a proposal, waiting at most the given time.
     ///
-    /// @throws ConcordException when the proposal is refused, with the reason
+    /// @throws ConcordException if the proposal is rejected, with the reason
     void await(Proposal proposal, long size, long patienceNanos) {
         admission.check(proposal, bytes);
         long left = patienceNanos;
@@ -64,7 +65,7 @@ final class PendingRoom {
         }
     }
 
-    /// Gives room back.
+    /// Releases reserved capacity.
     void release(long size) {
         bytes -= size;
         if (waiting > 0) {
@@ -72,8 +73,7 @@ final class PendingRoom {
         }
     }
 
-    /// Waits until all room has been given back, at most that long, or until the thread is
-    /// interrupted.
+    /// Waits until all capacity is released, the timeout expires, or the thread is interrupted.
     void drain(long nanos) {
         lock.lock();
         waiting++;
@@ -90,8 +90,8 @@ final class PendingRoom {
         }
     }
 
-    /// Refuses what comes, or what of it adds data, until the same guard calls [#resume]. Called
-    /// again, the last call counts.
+    /// Rejects all writes, or those that add data, until the same guard calls [#resume]. A guard's
+    /// latest call wins.
     void pause(
             Admission.Guard guard,
             Admission.Refused refused,
@@ -99,12 +99,12 @@ final class PendingRoom {
         change(() -> admission.pause(guard, refused, why));
     }
 
-    /// Accepts proposals again, unless another guard refuses them or there was an [#end].
+    /// Accepts proposals again, unless another guard rejects them or [#end] was called.
     void resume(Admission.Guard guard) {
         change(() -> admission.resume(guard));
     }
 
-    /// Refuses all that comes from now on. The last reason counts.
+    /// Rejects all proposals from now on. The latest reason wins.
     void end(String why) {
         change(() -> admission.end(why));
     }

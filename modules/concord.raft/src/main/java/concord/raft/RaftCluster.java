@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
-/// The members as a caller on any member sees and changes them: carried out here when this member
-/// leads, else by the one that does.
+/// The membership API of a cluster member. Requests run locally on the leader and are forwarded to
+/// it otherwise.
 final class RaftCluster implements Cluster {
 
     private static final Duration QUICK = Duration.ofSeconds(5);
@@ -106,11 +106,11 @@ final class RaftCluster implements Cluster {
         return new StateHashes(answer.path("index").asLong(), hashes);
     }
 
-    /// Has the leader carry out a request, whoever that is by the time.
+    /// Runs a request on the current leader, following leader changes.
     ///
-    /// @param limit how long it may take
+    /// @param limit the timeout of one attempt
     private JsonNode ask(ObjectNode request, Duration limit) {
-        long waited = 0; // without the time that leaders take who turn out to be none any more
+        long waited = 0; // excludes time spent on members that turn out not to lead
         while (true) {
             Optional<JsonNode> answer = askOnce(request, limit);
             if (answer.isPresent()) {
@@ -126,7 +126,7 @@ final class RaftCluster implements Cluster {
         }
     }
 
-    /// @return empty when there is no leader to ask just now
+    /// @return empty if there is currently no leader
     private Optional<JsonNode> askOnce(ObjectNode request, Duration limit) {
         if (who.leads().isPresent()) {
             return carryOut(request);
@@ -165,9 +165,9 @@ final class RaftCluster implements Cluster {
         }
     }
 
-    /// Carries out a request as the leader. A leader that is to go hands over first.
+    /// Executes a request as the leader. A leader that is to be removed transfers leadership first.
     ///
-    /// @return empty when leadership has gone to somebody else in between, who is to be asked
+    /// @return empty if leadership has moved and the new leader must be asked
     private Optional<JsonNode> carryOut(JsonNode request) {
         boolean leavesItself =
                 request.path("do").asText().equals("remove")

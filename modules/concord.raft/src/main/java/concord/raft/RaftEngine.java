@@ -27,15 +27,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/// The engine of a durable member: Ratis, with the group committer before it and the machine
-/// behind.
+/// The engine of a durable member: group committer, Ratis and state machine.
 ///
-/// A batch goes from the committer to Ratis' division on the leader, is fsynced by Ratis' logs,
-/// applied by [LogMachine] on every member, and its futures are completed on the member that made
-/// it, on a thread of their own.
+/// A batch goes from the committer to Ratis' division on the leader, is fsynced to the logs, and is
+/// applied by [LogMachine] on every member. Its futures complete on the proposing member, on a
+/// dedicated thread.
 ///
-/// Fail-stop: what cannot be applied or written stops the member. It serves nothing more, and says
-/// why in [#status], in every answer and through the observer.
+/// Fail-stop: an entry that cannot be applied or written stops the member. It then serves nothing,
+/// and reports the reason in [#status], in every error and to the observer.
 final class RaftEngine implements Engine, LogListener {
 
     static final String NO_LEADER = "there is no leader now";
@@ -46,7 +45,7 @@ final class RaftEngine implements Engine, LogListener {
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(2);
     private static final Duration LAST_SNAPSHOT_LIMIT = Duration.ofSeconds(2);
 
-    /// Below this a replay is as quick as a snapshot, and stopping is quicker without.
+    /// A smaller log replays as fast as a snapshot loads, and shutdown is faster without one.
     private static final long LAST_SNAPSHOT_LOG_BYTES = 4 << 20;
 
     private final String node;
@@ -80,7 +79,7 @@ final class RaftEngine implements Engine, LogListener {
 
     /// Nothing is served before [#start].
     ///
-    /// @param settings those that the data directory carries included
+    /// @param settings adjusted by [DataDirectory#carrying]
     RaftEngine(
             Settings settings,
             Capabilities own,
@@ -135,7 +134,7 @@ final class RaftEngine implements Engine, LogListener {
                                 observer,
                                 common,
                                 this::stopBecause));
-        // The last, for the JVM knows it until it is closed.
+        // Created last, because it stays registered with the JVM until it is closed.
         this.heap = new HeapGuard(committer.room());
     }
 
@@ -225,8 +224,8 @@ final class RaftEngine implements Engine, LogListener {
         observer.on(new Event.Applied(index, commands, nanos));
     }
 
-    /// An entry of this process that was not admitted comes again in its turn, or has come already;
-    /// unless its session is one that ended before it began, by a clock that went back.
+    /// A local entry that was not admitted is either a duplicate or will be resent in order. The
+    /// exception is a session below an earlier one, caused by a clock that went back.
     @Override
     public void onNotAdmitted(Origin origin, Optional<Origin> last) {
         if (committer.find(origin) != null
@@ -283,7 +282,7 @@ final class RaftEngine implements Engine, LogListener {
         }
         if (stop(reason)) {
             observer.on(new Event.Failed(node, reason, cause));
-            // The others are to go on without it; not on Ratis' own thread, which this waits for.
+            // Lets the others continue without this member. Not on Ratis' thread: closing joins it.
             Thread.startVirtualThread(network::close);
         }
     }
@@ -302,7 +301,7 @@ final class RaftEngine implements Engine, LogListener {
         onFailed(reason, new IllegalStateException(reason));
     }
 
-    /// Stops serving, once; the first reason stays.
+    /// Stops serving. Only the first call has an effect, and its reason is kept.
     private boolean stop(String reason) {
         boolean first = stopped.compareAndSet(null, reason);
         if (first) {
@@ -329,7 +328,7 @@ final class RaftEngine implements Engine, LogListener {
         }
     }
 
-    /// Cuts the log behind the last snapshot.
+    /// Compacts the log up to the last snapshot.
     private void cutLog() {
         try {
             long index = snapshots.cleanUp();
@@ -341,8 +340,8 @@ final class RaftEngine implements Engine, LogListener {
         }
     }
 
-    /// Cuts what could not be cut before: a segment may have been closed since, or the disk has
-    /// less room.
+    /// Retries compaction periodically: a segment may have been closed, or free space may have
+    /// shrunk.
     private void lookAfterLog() throws IOException {
         if (++looks % LOOKS_PER_CUT == 0) {
             cutLog();
@@ -382,8 +381,8 @@ final class RaftEngine implements Engine, LogListener {
             network.leave();
             committer.room().drain(DRAIN_LIMIT.toNanos());
         }
-        // An interrupt ends the wait above and nothing else: a channel that is written by an
-        // interrupted thread is closed at once, and a part that is left open keeps its files.
+        // An interrupt may only end the wait above: writing from an interrupted thread closes the
+        // channel, and a component left open would keep its files.
         boolean wasInterrupted = Thread.interrupted();
         try {
             end(why, wasServing);

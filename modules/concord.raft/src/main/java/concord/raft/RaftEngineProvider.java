@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Plugs the Raft engine into core.
 public final class RaftEngineProvider implements EngineProvider {
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public RaftEngineProvider() {}
 
     @Override
@@ -63,7 +63,7 @@ public final class RaftEngineProvider implements EngineProvider {
         }
     }
 
-    /// The failure that says what to do, if there is one among the causes, or one around them.
+    /// Returns the actionable failure among the causes, or else wraps them.
     private static ConcordException.OpenFailed openFailed(String message, Throwable cause) {
         for (Throwable e = cause; e != null; e = e.getCause()) {
             if (e instanceof ConcordException.OpenFailed known) {

@@ -39,7 +39,7 @@ import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/// Ratis' server of this member, and what is asked of it.
+/// This member's Ratis server and the operations on it.
 final class RaftMember {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -54,8 +54,8 @@ final class RaftMember {
     private volatile @Nullable RaftGroupId groupId;
     private volatile RaftServer.@Nullable Division division;
 
-    /// @param directory where Ratis keeps its files; a group that has some there is started with it
-    /// @param transport how it talks to others
+    /// @param directory Ratis' storage directory; a group found there starts with the server
+    /// @param transport the transport to other members
     RaftMember(String node, Path directory, LogMachine machine, Transport transport)
             throws IOException {
         this.peerId = RaftPeerId.valueOf(node);
@@ -80,7 +80,7 @@ final class RaftMember {
         return directory.resolve(groupId(cluster).getUuid().toString()).resolve("current");
     }
 
-    /// Listens, and goes on with a cluster that there is data of.
+    /// Starts listening, and resumes the stored group if there is one.
     void start() throws IOException {
         for (RaftGroupId known : server.getGroupIds()) {
             groupId = known; // it may have a leader before join is called
@@ -98,9 +98,9 @@ final class RaftMember {
         }
     }
 
-    /// Takes part in a cluster, whose files [GroupFiles] has made.
+    /// Joins a cluster whose files `GroupFiles` has prepared.
     ///
-    /// @param members who forms it; nobody when this member is to be told by the others
+    /// @param members the initial members; empty if this member learns them from the leader
     void join(ClusterId cluster, Collection<Peer> members) throws IOException {
         RaftGroupId id = groupId(cluster);
         groupId = id;
@@ -129,7 +129,7 @@ final class RaftMember {
         return RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address().toString()).build();
     }
 
-    /// The term now, 0 when there is none yet; also while [#join] is still under way.
+    /// The current term, or 0 if there is none yet. Also works while [#join] is in progress.
     long term() {
         RaftServer.Division now = division;
         RaftGroupId id = groupId;
@@ -142,7 +142,7 @@ final class RaftMember {
         }
     }
 
-    /// The term that this member leads now, ready to serve.
+    /// The current term, if this member is its leader and ready to serve.
     OptionalLong leads() {
         RaftServer.Division now = division;
         if (now == null) {
@@ -156,7 +156,7 @@ final class RaftMember {
                 : OptionalLong.empty();
     }
 
-    /// The leader's name, where one is known.
+    /// The leader's name, if known.
     Optional<String> leader() {
         RaftServer.Division now = division;
         return Optional.ofNullable(now == null ? null : now.getInfo().getLeaderId())
@@ -169,14 +169,14 @@ final class RaftMember {
         return now == null ? -1 : now.getRaftLog().getLastCommittedIndex();
     }
 
-    /// Who the members are by the newest configuration in the log.
+    /// The newest configuration in the log.
     Optional<RaftConfiguration> configuration() {
         return Optional.ofNullable(division).map(RaftServer.Division::getRaftConf);
     }
 
-    /// Proposes an entry. That it is committed is told by the apply.
+    /// Proposes an entry. Success is signalled when it is applied.
     ///
-    /// @param onFailure hears why it will not be, or that nobody knows
+    /// @param onFailure called if the entry failed or its outcome is unknown
     void submit(byte[] entry, Consumer<Throwable> onFailure) {
         var _ =
                 append(entry)
@@ -189,7 +189,7 @@ final class RaftMember {
 
     /// Proposes an entry.
     ///
-    /// @return its index, when it is applied here
+    /// @return completes with its index when it is applied locally
     CompletableFuture<Long> append(byte[] entry) {
         RaftServer.Division now = division;
         RaftGroupId id = groupId;
@@ -241,7 +241,7 @@ final class RaftMember {
         }
     }
 
-    /// Changes who votes, if they are still the ones that are thought.
+    /// Changes the voters, provided that the current ones still equal `from`.
     CompletableFuture<Void> change(Collection<RaftPeer> from, Collection<RaftPeer> to) {
         SetConfigurationRequest.Arguments arguments =
                 SetConfigurationRequest.Arguments.newBuilder()
@@ -263,7 +263,7 @@ final class RaftMember {
         }
     }
 
-    /// Hands leadership to another member.
+    /// Transfers leadership to another member.
     CompletableFuture<Void> transfer(String to, long limitMillis) {
         try {
             return server.transferLeadershipAsync(
@@ -288,8 +288,8 @@ final class RaftMember {
         return id;
     }
 
-    /// Cuts the log: entries up to this one are in a durable snapshot. What cannot be cut now stays
-    /// for the next call.
+    /// Purges the log up to an index that a durable snapshot covers. Segments that cannot be purged
+    /// yet remain for the next call.
     void cutLog(long index) {
         RaftServer.Division now = division;
         if (now != null) {
@@ -297,8 +297,7 @@ final class RaftMember {
         }
     }
 
-    /// Why it does not run although nobody has closed it. Ratis ends a member whose threads die,
-    /// and tells nobody.
+    /// The failure, if Ratis has stopped on its own. It silently closes a member whose threads die.
     Optional<Throwable> failure() {
         RaftServer.Division now = division;
         return now == null || now.getInfo().isAlive()
@@ -319,7 +318,7 @@ final class RaftMember {
         return last == null ? -1 : last.getIndex();
     }
 
-    /// What Ratis knows of itself, with a problem that the caller knows of.
+    /// Ratis' status, combined with a problem supplied by the caller.
     EngineStatus status(Optional<String> problem) {
         RaftServer.Division now = division;
         if (now == null) {
@@ -335,7 +334,7 @@ final class RaftMember {
                 problem);
     }
 
-    /// The status of a member that does not serve any more.
+    /// The status of a stopped member.
     static EngineStatus stopped(Optional<String> problem) {
         return new EngineStatus(Role.STOPPED, Optional.empty(), 0, -1, -1, problem);
     }
@@ -350,14 +349,14 @@ final class RaftMember {
         };
     }
 
-    /// Ratis' connections to the other members; empty when this member is alone.
+    /// Ratis' connections to the other members; empty for a standalone member.
     Optional<MovingMembers> connections() {
         return server.getServerRpc() instanceof MovingMembers members
                 ? Optional.of(members)
                 : Optional.empty();
     }
 
-    /// Ends it. Nothing is applied any more when this returns.
+    /// Closes the server. No entries are applied after this returns.
     void close() {
         if (machine.isBroken()) {
             awaitOwnEnd();
@@ -369,9 +368,9 @@ final class RaftMember {
         }
     }
 
-    /// After a snapshot that could not be loaded Ratis ends the member from the thread that applies
-    /// entries. Whoever is faster waits for that thread, which waits for the end without ever
-    /// asking again: so nobody may be.
+    /// Waits for Ratis to close itself, which it does from the apply thread after a snapshot fails
+    /// to load. Closing first would deadlock: the closer joins that thread, which waits for the
+    /// close and never checks again.
     private void awaitOwnEnd() {
         RaftServer.Division now = division;
         try {

@@ -21,13 +21,13 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/// Raft as the engine sees it: alone in its process, or among members that talk to each other.
+/// The way Raft runs: standalone, or as a member of a networked cluster.
 abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
 
-    /// The parts of a member that a network works with.
+    /// The engine components that a mode uses.
     ///
-    /// @param common what all members can take, which the network finds out
-    /// @param readCompleter runs what waits for a read
+    /// @param common the shared capabilities, which the mode keeps up to date
+    /// @param readCompleter completes waiting reads
     /// @param stop stops the member, with the reason
     record Member(
             GroupCommitter committer,
@@ -50,12 +50,12 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
     private volatile long lastReplayed = Long.MAX_VALUE;
     private boolean isClosed;
 
-    /// @param clock log time, which a leader makes
+    /// @param clock log time, which the leader drives
     RaftMode(LogClock clock) {
         this.clock = clock;
     }
 
-    /// The network that the settings ask for.
+    /// Creates the mode that the settings select.
     static RaftMode open(
             Settings settings, Surroundings surroundings, DataDirectory directory, Member member)
             throws IOException {
@@ -68,25 +68,25 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
 
     abstract Router router();
 
-    /// Where the log is, when there is one already.
+    /// The log directory, if this member already belongs to a cluster.
     abstract Optional<Path> segments();
 
-    /// Starts Raft, in a cluster that may have to be formed first. Blocks until there is one.
+    /// Starts Raft. Blocks until a cluster is formed or joined.
     abstract void start() throws IOException;
 
-    /// Waits until the member serves, or for so long that it is better to go on without.
+    /// Waits until the member is ready to serve, or until startup should continue without a leader.
     ///
-    /// @param stopped tells why the member has stopped, null while it has not
+    /// @param stopped supplies the reason the member stopped, or null while it runs
     abstract void awaitReady(Supplier<@Nullable String> stopped);
 
-    /// Looks after what has to be looked after. Called in short intervals by one thread.
+    /// Runs periodic maintenance. Called by one thread.
     abstract void watch();
 
     abstract CompletableFuture<Void> barrier(Consistency level);
 
     abstract Cluster cluster();
 
-    /// Why Raft does not run although nobody has closed it.
+    /// The failure, if Raft has stopped on its own.
     abstract Optional<Throwable> failure();
 
     @Override
@@ -104,26 +104,26 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
         return raft().committedIndex();
     }
 
-    /// This member was elected and is ready. It leads as soon as it knows what time it is.
+    /// Called when this member is elected and ready. It acts as leader once it knows the log time.
     final void elected() {
         if (raft().leads().isPresent()) {
             var _ = learnTime().thenRun(() -> leading(true));
         }
     }
 
-    /// This member leads no more.
+    /// Called when this member loses leadership.
     final void deposed() {
         leading(false);
     }
 
-    /// Completes when this member can say what log time is, in a moment at most.
+    /// Completes, within a short timeout, when this member can provide the log time.
     abstract CompletableFuture<Void> learnTime();
 
     private void leading(boolean begins) {
         synchronized (led) {
             leading = begins;
             if (begins && raft().leads().isEmpty()) {
-                leading = false; // it has ended before this was told
+                leading = false; // leadership was lost before this notification
             }
             if (leading) {
                 clock.lead();
@@ -133,8 +133,8 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
         router().update();
     }
 
-    /// Raft has started. It may lead since before [#raft] knew its group, and then nobody tells it
-    /// again.
+    /// Called when Raft has started. The member may have been elected before [#raft] knew its
+    /// group, and that notification is not repeated.
     final void started() {
         lastReplayed = raft().lastLogIndex();
         elected();
@@ -145,9 +145,9 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
         return index <= lastReplayed;
     }
 
-    /// Waits until this member leads or has stopped, and tells how the replay goes.
+    /// Waits until this member leads or has stopped, logging replay progress.
     ///
-    /// @return false when the time was over first
+    /// @return false on timeout
     final boolean awaitLeading(Supplier<@Nullable String> stopped, long limitNanos) {
         long start = System.nanoTime();
         long told = start;
@@ -176,7 +176,7 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
         return true;
     }
 
-    /// The leader is another.
+    /// Called when the leader changes.
     final void changed() {
         router().update();
     }
@@ -198,19 +198,19 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
         raft().cutLog(index);
     }
 
-    /// What Raft knows of itself.
+    /// Raft's status.
     ///
-    /// @param problem what else keeps the member from serving
+    /// @param problem any other reason why the member cannot serve
     final EngineStatus status(Optional<String> problem) {
         return raft().status(absence().or(() -> problem));
     }
 
-    /// This member is about to close: if it leads, it lets another do so.
+    /// Transfers leadership, if held, before the member closes.
     void leave() {}
 
     abstract void end();
 
-    /// Ends it. A second call waits for the first: only then are the files free.
+    /// Stops Raft. A second call waits for the first, because only then are the files released.
     @Override
     public final synchronized void close() {
         if (!isClosed) {

@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
 /// The engine's own settings.
 final class RaftSettings {
 
-    /// Where addresses of other members come from.
+    /// The source of the other members' addresses.
     enum DiscoveryKind {
         /// `cluster.members` names them all.
         STATIC,
-        /// Every address of a name in DNS.
+        /// All addresses of a DNS name.
         DNS,
         /// Members announce themselves by multicast.
         MULTICAST
     }
 
-    /// `snapshot.log-bytes`: how much log makes a snapshot.
+    /// `snapshot.log-bytes`: the log size that triggers a snapshot.
     static final Setting<Long> SNAPSHOT_LOG_BYTES =
             Setting.size(
                     "snapshot.log-bytes",
@@ -29,7 +29,7 @@ final class RaftSettings {
                     "Bytes of log after which a snapshot is written and the log is"
                             + " compacted.");
 
-    /// `limits.disk-reserve`: how much of the disk stays free.
+    /// `limits.disk-reserve`: the disk space kept free.
     static final Setting<Long> DISK_RESERVE =
             Setting.size(
                     "limits.disk-reserve",
@@ -49,7 +49,7 @@ final class RaftSettings {
                             + " member that opens no port",
                     "The members of the cluster, including this one.");
 
-    /// `cluster.discovery`: where addresses of other members come from.
+    /// `cluster.discovery`: the source of the other members' addresses.
     static final Setting<DiscoveryKind> DISCOVERY =
             Setting.choice(
                     "cluster.discovery",
@@ -58,7 +58,7 @@ final class RaftSettings {
                             + " addresses of a DNS name, or by signed multicast (needs"
                             + " concord-multicast).");
 
-    /// `cluster.dns-name`: the name whose addresses are the members'.
+    /// `cluster.dns-name`: the name that resolves to the members' addresses.
     static final Setting<String> DNS_NAME =
             text(
                     "cluster.dns-name",
@@ -77,7 +77,7 @@ final class RaftSettings {
                     "With cluster.discovery multicast: the group in which members"
                             + " announce themselves.");
 
-    /// `cluster.secret`: what members that announce themselves know and strangers do not.
+    /// `cluster.secret`: the shared secret that signs multicast announcements.
     static final Setting<String> SECRET =
             text(
                     "cluster.secret",
@@ -106,7 +106,7 @@ final class RaftSettings {
                     "How often the members compare hashes of their state at the same"
                             + " log index; 0s disables the check.");
 
-    /// `raft.host`: where the member listens for the others.
+    /// `raft.host`: the listen address for other members.
     static final Setting<String> HOST =
             Setting.text(
                     "raft.host",
@@ -115,7 +115,7 @@ final class RaftSettings {
                     "a host name or IP address of this machine; 0.0.0.0 for all" + " interfaces",
                     "The address on which the member listens for the other members.");
 
-    /// `raft.port`: the port that the member listens on for the others.
+    /// `raft.port`: the listen port for other members.
     static final Setting<Integer> PORT =
             Setting.number(
                     "raft.port",
@@ -124,7 +124,7 @@ final class RaftSettings {
                     65_535,
                     "The port on which the member listens for the other members.");
 
-    /// `raft.advertise`: where the others reach the member.
+    /// `raft.advertise`: the address at which the others reach this member.
     static final Setting<String> ADVERTISE =
             text(
                     "raft.advertise",
@@ -134,7 +134,7 @@ final class RaftSettings {
                             + " to its entry in cluster.members, or else raft.host and"
                             + " raft.port.");
 
-    /// `raft.election-timeout`: after what silence of the leader the others elect a new one.
+    /// `raft.election-timeout`: the time without a leader's message before an election.
     static final Setting<Duration> ELECTION_TIMEOUT =
             Setting.duration(
                     "raft.election-timeout",
@@ -151,7 +151,7 @@ final class RaftSettings {
     /// `raft.tls.key`: its private key.
     static final Setting<Path> TLS_KEY = file("raft.tls.key", "The private key of raft.tls.cert");
 
-    /// `raft.tls.ca`: who signs the certificates of members.
+    /// `raft.tls.ca`: the authority that signs the members' certificates.
     static final Setting<Path> TLS_CA =
             file("raft.tls.ca", "The only certificate authority that members trust");
 
@@ -176,14 +176,14 @@ final class RaftSettings {
 
     private RaftSettings() {}
 
-    /// A text that may be left out.
+    /// An optional text setting.
     private static Setting<String> text(
             String name, String pattern, String allowed, String description) {
         return Setting.text(
                 name, "", Pattern.compile("(?:" + pattern + ")?"), allowed, description);
     }
 
-    /// A file that may be left out: an empty path is none.
+    /// An optional file setting; an empty path means unset.
     private static Setting<Path> file(String name, String what) {
         return Setting.optionalPath(
                 name,

@@ -19,17 +19,17 @@ import org.apache.ratis.util.TimeDuration;
 /// Ratis' settings, and why they differ from its defaults. None of them weakens durability.
 final class RatisConfiguration {
 
-    /// Room in an entry beside the largest proposal: the heads and Ratis' own fields. They are far
-    /// less, and have to be: Ratis writes an entry of the full size and then cannot read it,
-    /// because it counts length and sum with it only then.
+    /// Headroom above the largest proposal, for headers and Ratis' own fields. They must stay well
+    /// below it: Ratis writes an entry of the maximum size but cannot read it back, because only
+    /// the reader counts the length prefix and checksum.
     private static final int ENTRY_OVERHEAD_BYTES = 64 << 10;
 
-    /// Room in a message beside what it carries; Ratis asks for that much.
+    /// The headroom that Ratis requires in a message, above its payload.
     private static final int MESSAGE_OVERHEAD_BYTES = 2 << 20;
 
     private static final long SNAPSHOT_CHUNK_BYTES = 4L << 20;
 
-    /// A file of the log. Its entries stay in memory until the next one is begun.
+    /// The size of a log segment. Its entries stay in memory until the next segment starts.
     private static final long SEGMENT_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 32, 4L << 20, 32L << 20);
 
@@ -37,20 +37,20 @@ final class RatisConfiguration {
 
     private RatisConfiguration() {}
 
-    /// For a member that is alone.
+    /// The settings for a standalone member.
     static RaftProperties solo(Settings settings, Path directory) {
         RaftProperties properties = common(settings, directory);
         RaftConfigKeys.Rpc.setType(properties, new SoloTransport());
-        // Nobody reads the log behind it.
+        // No follower reads old segments.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 0);
-        // It elects itself at once and never steps down for a pause of the JVM.
+        // It elects itself at once and never steps down because of a JVM pause.
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(1));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(2));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, DAY);
         return properties;
     }
 
-    /// For a member among others.
+    /// The settings for a cluster member.
     static RaftProperties cluster(Settings settings, Path directory) {
         RaftProperties properties = common(settings, directory);
         RaftConfigKeys.Rpc.setType(properties, new GrpcTransport());
@@ -63,43 +63,43 @@ final class RatisConfiguration {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(electionTimeoutMax(settings)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(silence.dividedBy(4)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, time(silence));
-        // A new leader begins a new file, and so do all who follow it. Zeros that they write first
-        // are time without a leader.
+        // Every member starts a new segment with each new leader, so time spent preallocating it
+        // lengthens the failover.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(1L << 20));
-        // Ratis would let a member that comes back wait for up to 5 s. No end of tries.
+        // By default a returning member would wait up to 5 s. Retries are unlimited.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10,300ms,2000000000");
-        // A leader that no majority hears steps down; until then a strong read asks a majority.
+        // A leader cut off from the majority steps down; until then strong reads check a quorum.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, time(electionTimeoutMax(settings).multipliedBy(2)));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // Tells LogMachine each time that a follower has no leader and stands for election.
+        // Notifies LogMachine whenever a follower without a leader stands for election.
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(properties, millis(0));
-        // How a new member is judged to have caught up, in entries, which are batches here.
+        // The lag at which a new member counts as caught up, in entries (batches).
         RaftServerConfigKeys.setStagingCatchupGap(properties, 100);
-        // It says nothing while it syncs a snapshot that it was sent: a minute for some 10 GB.
+        // A new member is silent while it syncs a received snapshot: about a minute for 10 GB.
         RaftServerConfigKeys.setStagingTimeout(properties, seconds(120));
         return properties;
     }
 
-    /// The longest that a follower waits for its leader: a quarter more than the least. Ratis looks
-    /// only at the end of each such wait, so that two follow each other until it acts. A vote takes
-    /// some 30 ms, so that a quarter is enough for two to seldom stand against each other.
+    /// The maximum election timeout, a quarter above the minimum. Ratis checks only at the end of
+    /// each timeout, so two can elapse before it acts. A vote takes about 30 ms, so this spread
+    /// makes split votes rare.
     static Duration electionTimeoutMax(Settings settings) {
         return settings.get(RaftSettings.ELECTION_TIMEOUT).multipliedBy(5).dividedBy(4);
     }
 
-    /// The largest entry of the log: it has the largest proposal, or a full batch.
+    /// The maximum log entry size, which fits the largest proposal or a full batch.
     static long entryMaxBytes(Settings settings) {
         return entryMaxBytes(settings.get(Settings.VALUE_MAX_BYTES));
     }
 
-    /// The largest entry where values have at most so many bytes.
+    /// The maximum log entry size for a given value limit.
     static long entryMaxBytes(long valueMaxBytes) {
         return Math.max(valueMaxBytes + Proposal.BESIDE_VALUE_MAX_BYTES, GroupCommitter.BATCH_BYTES)
                 + ENTRY_OVERHEAD_BYTES;
     }
 
-    /// The largest message between members: it has an entry, or a part of a snapshot.
+    /// The maximum message size between members, which fits an entry or a snapshot chunk.
     static long messageMaxBytes(Settings settings) {
         return Math.max(entryMaxBytes(settings), SNAPSHOT_CHUNK_BYTES) + MESSAGE_OVERHEAD_BYTES;
     }
@@ -111,7 +111,7 @@ final class RatisConfiguration {
         snapshots(properties);
         // Exactly-once belongs in the replicated state; Ratis' cache is memory only.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
-        // A laptop that sleeps, a process that is stopped for a while: it goes on afterwards.
+        // Keeps running after a laptop sleeps or the process is suspended.
         RaftServerConfigKeys.setCloseThreshold(properties, DAY);
         return properties;
     }
@@ -128,8 +128,8 @@ final class RatisConfiguration {
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(entry.getSize() + 8));
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
-        // What all members have in flight, one that is to be replaced included: beyond these limits
-        // Ratis refuses, and it would all be sent again.
+        // Fits all members' in-flight batches, including an extra member during a replacement.
+        // Beyond these limits Ratis rejects entries, and all of them would be resent.
         SizeInBytes inFlight =
                 SizeInBytes.valueOf(
                         (Cluster.MAX_MEMBERS + 1)
@@ -138,21 +138,21 @@ final class RatisConfiguration {
         RaftServerConfigKeys.Log.setQueueByteLimit(properties, inFlight);
         // Entries are batches: one fsync for all that are in flight.
         RaftServerConfigKeys.Log.setForceSyncNum(properties, 512);
-        // Both count entries as durable that are not.
+        // Both would report entries as durable before they are.
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
-        // A second entry for each one, to remember a commit index that a leader finds anyway.
+        // Would add an entry per entry, to store a commit index that a leader recovers anyway.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
                 properties, SizeInBytes.valueOf(SEGMENT_BYTES));
-        // Counted in entries, which are batches here: cut whenever a snapshot allows it.
+        // Counted in entries, which are batches here: purge whenever a snapshot allows it.
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         RaftServerConfigKeys.Log.setCorruptionPolicy(
                 properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     }
 
-    /// Snapshots are ours to trigger: Ratis counts entries, which are batches of any size.
+    /// Concord triggers snapshots itself: Ratis counts entries, which are batches of any size.
     private static void snapshots(RaftProperties properties) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);

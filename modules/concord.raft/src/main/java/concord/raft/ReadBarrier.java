@@ -16,24 +16,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/// Makes reads as fresh as they have to be, on every member.
+/// Delays reads until the local state satisfies their consistency level, on any member.
 ///
-/// A strong read needs a read index that no newer leader can have gone beyond before the read began
-/// (Ongaro's dissertation, §6.4). The leader notes its commit index and then asks every voter for
-/// its term. If a majority, the leader counted, is in no newer term, then no newer leader existed
-/// when the round began: such a leader has the votes of a majority, which shares a member with the
-/// one that answered, and that member has voted after it answered. While the members change, a
-/// majority of the old and one of the new ones are needed.
+/// A strong read needs a read index that no newer leader can have passed before the read began
+/// (Ongaro's dissertation, §6.4). The leader records its commit index and then asks every voter for
+/// its term. If a majority, including the leader, is in no newer term, then no newer leader existed
+/// when the round began: such a leader needs the votes of a majority, which shares a member with
+/// the one that replied, so that member voted after it replied. During a membership change,
+/// majorities of both the old and the new configuration are needed.
 ///
 /// A leader that has not applied an entry of its own term does not know the commit index yet, and
-/// serves none of this. Other members ask the leader. Rounds are shared by all who wait.
+/// serves no read index. Followers ask the leader. Concurrent reads share rounds.
 final class ReadBarrier {
 
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_MILLIS = 10;
 
-    /// What the barrier has to know of Raft.
+    /// The Raft state that the barrier needs.
     interface Raft {
 
         /// The term that this member leads now, ready to serve; empty when it does not.
@@ -45,8 +45,7 @@ final class ReadBarrier {
         /// The last log index known to be committed.
         long committedIndex();
 
-        /// The other members that vote, in each configuration that has to agree; and how many
-        /// voters each has.
+        /// The voters of each configuration whose majority is required.
         List<Electorate> electorates();
 
         /// The leader, when it is known, another member, and reached from here.
@@ -58,11 +57,11 @@ final class ReadBarrier {
 
     /// The voters of a configuration.
     ///
-    /// @param others its voters but for this member
-    /// @param hasSelf whether this member votes in it
+    /// @param others the voters other than this member
+    /// @param hasSelf whether this member is a voter
     record Electorate(Collection<Peer> others, boolean hasSelf) {
 
-        /// How many of the others make a majority.
+        /// The number of other voters needed for a majority.
         int needed() {
             int voters = others.size() + (hasSelf ? 1 : 0);
             return voters / 2 + 1 - (hasSelf ? 1 : 0);
@@ -79,8 +78,8 @@ final class ReadBarrier {
     private final RequestCoalescer<Long> strongRounds =
             new RequestCoalescer<>(() -> ask(Consistency.STRONG));
 
-    /// @param completer runs what callers do with a barrier that has passed
-    /// @param limit how long one question may take
+    /// @param completer runs the callers' continuations
+    /// @param limit the timeout of one request
     ReadBarrier(Raft raft, Links links, AppliedIndex applied, Executor completer, Duration limit) {
         this.raft = raft;
         this.links = links;
@@ -89,8 +88,8 @@ final class ReadBarrier {
         this.limit = limit;
     }
 
-    /// Completes when the local state holds what a read of this level must see. Who waits no longer
-    /// cancels it.
+    /// Completes when the local state is fresh enough for a read at this level. A caller that stops
+    /// waiting cancels the future.
     CompletableFuture<Void> pass(Consistency level) {
         if (level == Consistency.EVENTUAL) {
             return PASSED;
@@ -113,7 +112,7 @@ final class ReadBarrier {
         return passed;
     }
 
-    /// The log index that a read of this level has to see, on the leader or by asking it.
+    /// The log index that a read at this level must see, determined by the leader.
     CompletableFuture<Long> readIndex(Consistency level) {
         return (level == Consistency.STRONG ? strongRounds : leaderRounds).join();
     }
@@ -166,7 +165,7 @@ final class ReadBarrier {
                                         raft.absence().orElse(RaftEngine.NO_LEADER))));
     }
 
-    /// Completes when a majority of every electorate has said that it is in no newer term.
+    /// Completes when a majority of every configuration confirms that it is in no newer term.
     private CompletableFuture<Void> confirmed(long term) {
         CompletableFuture<?>[] majorities =
                 raft.electorates().stream()

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
-/// What a member has received of others' snapshots.
+/// The files of snapshots received from other members.
 ///
-/// | directory of the group | what it is |
+/// | directory in the group | content |
 /// |---|---|
-/// | `tmp/` | what is being received, a directory for each transfer |
-/// | `sm` | the snapshots that count |
-/// | `sm.tmp` and a time | those that counted before: moved aside first, deleted when the received one is in `sm` |
+/// | `tmp/` | incoming snapshots, one directory per transfer |
+/// | `sm` | the current snapshots |
+/// | `sm.tmp` plus a time | the previous snapshots: moved aside, then deleted once the received one is in `sm` |
 ///
 /// @param group the directory of the group
 record Received(Path group) {
@@ -26,9 +26,9 @@ record Received(Path group) {
         return group.resolve(RaftStorageDirectory.TMP_DIR_NAME);
     }
 
-    /// Makes durable what Ratis has only written, before it takes the place of the state here.
+    /// Fsyncs the received files, which Ratis does not, before they replace the local state.
     ///
-    /// @return all that was received, parents first: also by transfers that were interrupted
+    /// @return all received paths, parents first, including those of interrupted transfers
     List<Path> force() throws IOException {
         List<Path> all = DataDirectory.tree(transfers());
         for (Path each : all) {
@@ -37,13 +37,13 @@ record Received(Path group) {
         return all;
     }
 
-    /// Whether there is anything of a snapshot that has not got into its place.
+    /// Whether any part of a snapshot was received but not installed.
     boolean hasAny() throws IOException {
         return DataDirectory.tree(transfers()).size() > 1;
     }
 
-    /// Deletes what is still there of what was received. An interrupted transfer begins anew in
-    /// another directory.
+    /// Deletes those of the received paths that still exist. An interrupted transfer restarts in a
+    /// new directory.
     void delete(List<Path> received) throws IOException {
         for (Path each : received.reversed()) {
             if (!each.equals(transfers())) {
@@ -56,9 +56,9 @@ record Received(Path group) {
         delete(DataDirectory.tree(transfers()));
     }
 
-    /// Puts the snapshots back that were moved aside when no others have come into their place: a
-    /// crash or a failure may be between the two steps, and Ratis does not look. The log still fits
-    /// them, for it is cut only after the second.
+    /// Restores snapshots that were moved aside but never replaced. A crash or failure can occur
+    /// between those two steps, and Ratis does not check. The log still matches them, because it is
+    /// purged only after the second step.
     void settle() throws IOException {
         Path snapshots = group.resolve(SNAPSHOTS);
         for (Path aside : aside().reversed()) {

@@ -1,9 +1,9 @@
 package concord.raft;
 
-/// How a member whose data are lost or damaged comes back: for the messages that refuse it.
+/// Instructions for rebuilding a member with lost or damaged data, for use in error messages.
 ///
-/// In a cluster it must not start with an empty directory under its old name: the others count on
-/// what it has acknowledged. Nor with an older copy of the directory, for the same reason.
+/// A cluster member must not simply restart under its old name with an empty directory or an older
+/// copy: the others rely on the entries that it has acknowledged.
 final class Remedy {
 
     static final String REBUILD =

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Whether a member was removed from its cluster, as far as configurations tell: the newest that it
-/// has applied, or that of another member, for nobody sends to who was removed.
+/// Decides from a configuration whether this member was removed. The configuration is either the
+/// newest local one or another member's, since a removed member receives no more entries.
 ///
-/// Another member may be behind this one, so what it has counts only if it is newer than what is
-/// here. And whoever has been in no configuration that was applied here is not removed but on its
-/// way in: the configurations that it gets to see first are from before it was added.
+/// Another member may lag, so its configuration counts only if it is newer than the local one. A
+/// member that never appeared in a locally applied configuration is joining, not removed: the first
+/// configurations it sees predate its addition.
 final class Removal {
 
     private final String node;
@@ -23,14 +23,14 @@ final class Removal {
         this.node = node;
     }
 
-    /// A configuration was applied here, now or before the member was started.
+    /// Records a configuration that was applied locally, now or before this start.
     void applied(RaftConfiguration configuration) {
         if (has(configuration.getAllPeers())) {
             wasIn = true;
         }
     }
 
-    /// Whether the newest configuration here says so: it has to be applied, and no step to another.
+    /// Whether the newest local configuration shows the removal. It must be applied and not joint.
     boolean isToldBy(RaftConfiguration own, long appliedIndex) {
         return wasIn
                 && !own.getCurrentPeers().isEmpty()
@@ -39,9 +39,9 @@ final class Removal {
                 && own.getLogEntryIndex() <= appliedIndex;
     }
 
-    /// Whether another member says so.
+    /// Whether another member's configuration shows the removal.
     ///
-    /// @param own the newest configuration here
+    /// @param own the newest local configuration
     boolean isToldBy(Introduction other, String cluster, RaftConfiguration own) {
         return wasIn
                 && other.cluster().equals(cluster)
@@ -50,7 +50,7 @@ final class Removal {
                 && isNone(other.members().stream().map(Peer::id));
     }
 
-    /// What a member that was removed says.
+    /// The failure that a removed member reports.
     IllegalStateException failure(String cluster) {
         return new IllegalStateException(
                 "member "

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Looks whether this member was removed: by the newest configuration that it has applied, or only
-/// by the others, which talk to it no more.
+/// Looks for evidence that this member was removed: in its newest applied configuration, or by
+/// asking the others, which no longer contact it.
 final class RemovalEvidence {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -22,7 +22,7 @@ final class RemovalEvidence {
     private final Links links;
     private final Duration patience;
 
-    /// @param patience how long to wait for the answer of a member
+    /// @param patience the timeout for a member's reply
     RemovalEvidence(
             PeerNetwork network,
             Removal removal,
@@ -36,7 +36,7 @@ final class RemovalEvidence {
         this.patience = patience;
     }
 
-    /// Asks the others if need be, so it may block.
+    /// Whether the member was removed. May block while asking the others.
     boolean isThere() {
         Optional<RaftConfiguration> now = network.raft().configuration();
         return now.isPresent()

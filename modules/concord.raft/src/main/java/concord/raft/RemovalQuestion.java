@@ -6,15 +6,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out whether the member was removed when Raft has ended or no leader is heard of any more.
-/// The answer may take a while, for others are asked; nothing waits for it.
+/// Checks whether the member was removed, when Raft has stopped or the leader has gone silent. The
+/// check asks other members, so it runs in the background.
 ///
 /// Used by one thread.
 final class RemovalQuestion {
 
-    /// A question that was asked.
+    /// A started check.
     ///
-    /// @param isOfEnd whether Raft had ended when it was
+    /// @param isOfEnd whether Raft had stopped when it started
     private record Asked(boolean isOfEnd, CompletableFuture<Boolean> answer) {}
 
     private final BooleanSupplier isRemoved;
@@ -22,9 +22,9 @@ final class RemovalQuestion {
     private final Supplier<Throwable> removed;
     private @Nullable Asked asked;
 
-    /// @param isRemoved finds it out; may block
+    /// @param isRemoved performs the check; may block
     /// @param isWithoutLeader whether there has been no leader for a while
-    /// @param removed what to tell when it was
+    /// @param removed supplies the failure to report after a removal
     RemovalQuestion(
             BooleanSupplier isRemoved,
             BooleanSupplier isWithoutLeader,
@@ -34,12 +34,12 @@ final class RemovalQuestion {
         this.removed = removed;
     }
 
-    /// What has ended the member, as soon as it is known. An answer counts for what was asked about
-    /// and while that lasts: who has a leader again was not removed, and an end that came after the
-    /// question may be for another reason.
+    /// The reason the member stopped, once it is known. A result is valid only while the condition
+    /// that triggered the check lasts: a member that has a leader again was not removed, and a stop
+    /// after the check began may have another cause.
     ///
-    /// @param end why Raft has ended, if it has
-    /// @param wonders whether to ask although it has not
+    /// @param end the reason Raft stopped, if it has
+    /// @param wonders whether to check even though Raft is running
     Optional<Throwable> look(Optional<Throwable> end, boolean wonders) {
         Asked last = asked;
         if (last == null) {

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
-/// Puts another Raft group in the place of the one that a data directory has.
+/// Atomically replaces the Raft group of a data directory.
 ///
-/// | directory | what it is |
+/// | directory | content |
 /// |---|---|
-/// | `recovering/ID` | the new group, until it is in its place |
-/// | `replaced/ID` | a group that was replaced; kept for whoever wants to look into it |
+/// | `recovering/ID` | the new group, until it is installed |
+/// | `replaced/ID` | a replaced group, kept for inspection |
 ///
-/// The new group is made durable in `recovering`. Then the file `cluster` names it, which is the
-/// one step that decides. What is left is to move directories, which [#settle] does again after a
-/// crash: before that step nothing has happened, after it the old group is gone from `raft`. Ratis
-/// starts every group that it finds there, so the two are never there together.
+/// The new group is made durable in `recovering`. Writing its id to the `cluster` file is the
+/// commit point. Only directory moves remain, and [#settle] repeats them after a crash: before the
+/// commit point nothing has changed, after it the old group leaves `raft`. Ratis starts every group
+/// that it finds there, so the two are never there together.
 final class Replacement {
 
     private final DataDirectory directory;
@@ -28,17 +28,17 @@ final class Replacement {
         this.staging = directory.root().resolve("recovering");
     }
 
-    /// Where the new group is to be written.
+    /// The staging directory of the new group.
     Path staged(ClusterId id) {
         return staging.resolve(id.toString());
     }
 
-    /// Where a group is after it was replaced.
+    /// The directory of a group after it was replaced.
     Path replaced(ClusterId id) {
         return directory.root().resolve("replaced").resolve(id.toString());
     }
 
-    /// Puts the group that was written into its place.
+    /// Installs the staged group.
     void commit(ClusterId id) throws IOException {
         forceTree(staging);
         DataDirectory.force(directory.root());
@@ -46,7 +46,7 @@ final class Replacement {
         settle();
     }
 
-    /// Finishes what a crash has interrupted, one way or the other.
+    /// Completes or rolls back a replacement that a crash interrupted.
     void settle() throws IOException {
         if (!Files.isDirectory(staging)) {
             return;
@@ -78,7 +78,7 @@ final class Replacement {
         DataDirectory.force(directory.root());
     }
 
-    /// Removes a new group that was never put into its place.
+    /// Deletes a staged group that was never installed.
     void discard() throws IOException {
         for (Path path : DataDirectory.tree(staging).reversed()) {
             Files.delete(path);

@@ -4,22 +4,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Asks one question for all who want to know, one round after the other. Who comes while a round
-/// is under way waits for the next one: the answer has to be of a time after he asked.
+/// Shares one request among concurrent callers, one round at a time. A caller that arrives during a
+/// round waits for the next one, because its result must not predate its call.
 ///
-/// @param <T> the answer
+/// @param <T> the result type
 final class RequestCoalescer<T> {
 
     private final Supplier<CompletableFuture<T>> question;
     private @Nullable CompletableFuture<T> next;
     private boolean asking;
 
-    /// @param question asks; always answered in the end
+    /// @param question sends the request; its future must eventually complete
     RequestCoalescer(Supplier<CompletableFuture<T>> question) {
         this.question = question;
     }
 
-    /// The answer of a round that begins after this call.
+    /// The result of a round that begins after this call.
     CompletableFuture<T> join() {
         CompletableFuture<T> joined;
         synchronized (this) {
@@ -49,7 +49,7 @@ final class RequestCoalescer<T> {
         var _ =
                 question.get()
                         .whenComplete((answer, failure) -> {
-                            // The next ones need not wait for what these do with their answer.
+                            // The next round need not wait for this round's continuations.
                             ask();
                             if (failure == null) {
                                 current.complete(answer);

@@ -12,9 +12,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Leads the group committer's batches to the leader: to Ratis in this process, or to another
-/// member. A line that breaks is laid anew to whoever leads then, and what is in flight goes out
-/// again.
+/// Routes the group committer's batches to the leader: to the local Ratis server or to another
+/// member. A failed route is reopened to the current leader, and in-flight batches are resent.
 final class Router implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -32,7 +31,7 @@ final class Router implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("concord-route").factory());
 
-    // Only the thread touches these.
+    // Confined to the router thread.
     private @Nullable Way way;
     private @Nullable Endpoint to;
     private @Nullable Endpoint laidTo;
@@ -51,12 +50,12 @@ final class Router implements AutoCloseable {
         this.common = common;
     }
 
-    /// Something has changed: looks who leads now.
+    /// Re-evaluates the route after a change of leader or membership.
     void update() {
         schedule(this::lay, 0);
     }
 
-    /// Numbers what is in flight anew, in a session above one that is known.
+    /// Renumbers the in-flight batches in a session above the given one.
     void beginSession(long known) {
         schedule(
                 () -> {
@@ -67,7 +66,7 @@ final class Router implements AutoCloseable {
                 0);
     }
 
-    /// Looks whether batches come back at all. Called in short intervals.
+    /// Replaces the route if it has stalled. Called periodically.
     void watch() {
         schedule(
                 () -> {
@@ -128,7 +127,7 @@ final class Router implements AutoCloseable {
         if (!Objects.equals(laidTo, end)) {
             laidTo = end;
             patience =
-                    new Patience(); // what the way to another leader took says nothing of this one
+                    new Patience(); // the previous leader's delays do not apply
         }
         patience.laid(System.nanoTime());
         committer.connect(next);
@@ -192,7 +191,7 @@ final class Router implements AutoCloseable {
             try {
                 stream.send(attempt(batch), batch.traces());
             } catch (IllegalStateException e) {
-                broken(this, e); // it has ended already
+                broken(this, e); // the stream is already closed
             }
         }
 

@@ -5,17 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// Reads a log segment of Ratis the way Ratis does, to tell what a crash leaves from what a disk
-/// loses.
+/// Parses a Ratis log segment to distinguish a torn write from disk corruption.
 ///
 /// A segment is `RaftLog1`, then entries, then zeros to the end of the preallocated file. An entry
 /// is its length as a varint, that many bytes of protobuf (`LogEntryProto`, which begins with its
-/// term and index), and the big-endian CRC-32C of all before.
+/// term and index), and the big-endian CRC-32C of both.
 ///
-/// A crash in the middle of a write leaves zeros where bytes should be, at the end of the log: that
-/// entry was never acknowledged. So does a loss of power anywhere behind the last sync. An entry
-/// that is there in full with a wrong sum, or that was synced, was damaged later; it may have been
-/// acknowledged, and must not be cut silently.
+/// A crash during a write leaves zeros in the last entry, which was never acknowledged. A power
+/// loss can do so anywhere after the last sync. An invalid entry that is complete, or that was
+/// synced, was corrupted later; it may have been acknowledged, and must not be truncated silently.
 final class SegmentScan {
 
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
@@ -24,7 +22,7 @@ final class SegmentScan {
     private static final byte TERM_TAG = 0x08;
     private static final byte INDEX_TAG = 0x10;
 
-    /// How far indexes may jump from one entry to a later one in a segment.
+    /// The maximum index distance between two entries of a segment.
     private static final long INDEX_WINDOW = 1 << 20;
 
     private final byte[] bytes;
@@ -43,24 +41,24 @@ final class SegmentScan {
         this.lastNonZero = last;
     }
 
-    /// What a scan found.
+    /// The result of a scan.
     sealed interface Finding {
-        /// Every entry is whole.
+        /// Every entry is intact.
         record Whole() implements Finding {}
 
-        /// The end is a write that never finished.
+        /// The segment ends in an unfinished write.
         ///
-        /// @param offset where it begins
-        /// @param bytes how much of it there is
+        /// @param offset the start of that write
+        /// @param bytes its length
         record Torn(long offset, long bytes) implements Finding {}
 
-        /// Something that was written is not there any more.
+        /// Written data was lost or corrupted.
         ///
-        /// @param offset where it begins
+        /// @param offset the start of the damage
         record Damaged(long offset) implements Finding {}
     }
 
-    /// Scans a segment all of which was synced once.
+    /// Scans a segment that was fully synced.
     static Finding scan(byte[] bytes, long startIndex) {
         return scan(bytes, startIndex, Long.MAX_VALUE);
     }
@@ -98,7 +96,7 @@ final class SegmentScan {
         return new Finding.Whole();
     }
 
-    /// Where the entry that begins at `offset` ends, or -1 when there is no valid one.
+    /// The end of the entry at `offset`, or -1 if there is no valid entry.
     private int endOfValidEntry(int offset, long minIndex) {
         Frame frame = frame(offset);
         if (frame == null || !frame.hasIndex(minIndex, minIndex + INDEX_WINDOW)) {
@@ -114,7 +112,7 @@ final class SegmentScan {
         return (int) crc.getValue();
     }
 
-    /// Whether what should be the next entry, at `offset`, may have been there before.
+    /// Whether the invalid entry at `offset` may once have been durable.
     private boolean wasSynced(int offset) {
         int next = nextValidEntry(offset);
         return next < 0
@@ -131,8 +129,8 @@ final class SegmentScan {
         return -1;
     }
 
-    /// Whether a sector between two offsets was never written: it is zero, from the first offset on
-    /// where that is within it.
+    /// Whether a sector between two offsets was never written, that is, holds only zeros. The first
+    /// sector is checked starting at `from`.
     private boolean hasHole(int from, int to) {
         int start = from;
         for (int end = from - from % SECTOR_BYTES + SECTOR_BYTES; end <= to; end += SECTOR_BYTES) {
@@ -153,8 +151,8 @@ final class SegmentScan {
         return true;
     }
 
-    /// Whether all bytes of the entry at `offset` were written, right or wrong: it looks like the
-    /// next entry, its sum stands where it should, and no part of it is a hole.
+    /// Whether the entry at `offset` was written in full, correctly or not: it has the next index,
+    /// its checksum is present, and it has no unwritten sector.
     private boolean isComplete(int offset) {
         Frame frame = frame(offset);
         return frame != null
@@ -164,9 +162,9 @@ final class SegmentScan {
                 && !hasHole(offset, frame.crcOffset);
     }
 
-    /// Whether the file ends within the sum of that entry, and what there is of the sum is right: a
-    /// sum may end in zeros of its own, and then what comes before them tells a write that was cut
-    /// from one that was damaged.
+    /// Whether the data ends inside the entry's checksum and the written part is correct. A
+    /// checksum can itself end in zeros, so its leading bytes distinguish a torn write from
+    /// corruption.
     private boolean isCutWithinSum(int offset, Frame frame) {
         int missing = frame.crcOffset + CRC_BYTES - 1 - lastNonZero;
         if (missing <= 0) {
@@ -177,7 +175,7 @@ final class SegmentScan {
         return (written >>> shift) == (crc(offset, frame) >>> shift);
     }
 
-    /// The frame at `offset`, or null when there is no room for one.
+    /// The frame at `offset`, or null if none fits.
     private @org.jspecify.annotations.Nullable Frame frame(int offset) {
         Varint length = varint(offset);
         if (length == null || length.value <= 0) {
@@ -196,8 +194,8 @@ final class SegmentScan {
             this.crcOffset = crcOffset;
         }
 
-        /// Whether the body begins as a log entry does: a term, then an index in that range. Both
-        /// are left out by protobuf where they are 0.
+        /// Whether the body begins like a log entry: a term, then an index in the range. Protobuf
+        /// omits either field when it is 0.
         boolean hasIndex(long min, long max) {
             int at = bodyOffset;
             if (at < crcOffset && bytes[at] == TERM_TAG) {

@@ -10,16 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The files of a Raft group's log.
+/// The segment files of a Raft log.
 ///
-/// @param directory where they are
-/// @param all from the first entry on
+/// @param directory their directory
+/// @param all the segments in log order
 record Segments(Path directory, List<Segment> all) {
 
-    /// A file of the log.
+    /// A segment file.
     ///
     /// @param first the index of its first entry
-    /// @param last that of its last one; [#OPEN] while entries are added
+    /// @param last the index of its last entry; [#OPEN] while it is appended to
     record Segment(Path path, long first, long last) {
         static final long OPEN = Long.MAX_VALUE;
 
@@ -30,7 +30,7 @@ record Segments(Path directory, List<Segment> all) {
 
     private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
 
-    /// Those that are in a directory; none when it is missing.
+    /// The segments in a directory; none if it is missing.
     static Segments in(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return new Segments(directory, List.of());
@@ -56,11 +56,11 @@ record Segments(Path directory, List<Segment> all) {
                         : new Segment(path, Long.parseLong(name.group(1)), Segment.OPEN));
     }
 
-    /// Ratis does not look whether the log goes on where the state is: it would wait for the
-    /// entries between for ever.
+    /// Checks that the log continues from the state without a gap. Ratis does not check, and would
+    /// wait forever for the missing entries.
     ///
-    /// @param index the last entry that the state has, -1 when it is empty
-    /// @throws ConcordException.OpenFailed when entries between the two are missing
+    /// @param index the last entry included in the state, or -1 if it is empty
+    /// @throws ConcordException.OpenFailed if there is a gap
     void requireFrom(long index) {
         if (!all.isEmpty() && all.getFirst().first > index + 1) {
             throw new ConcordException.OpenFailed(
@@ -78,16 +78,16 @@ record Segments(Path directory, List<Segment> all) {
         }
     }
 
-    /// Up to which entry the log can be cut: a snapshot has it and all before it.
+    /// The index up to which the log can be purged because a snapshot covers it.
     ///
-    /// @param snapshotIndex the last entry that the snapshot has
-    /// @param keepBytes how much log stays at least, for followers that are a little behind
-    /// @return the last entry of a segment, -1 when nothing can go
+    /// @param snapshotIndex the last entry included in the snapshot
+    /// @param keepBytes the minimum amount of log to retain for lagging followers
+    /// @return the last index of a segment, or -1 if nothing can be purged
     long cutIndex(long snapshotIndex, long keepBytes) throws IOException {
         long kept = 0;
         long next = snapshotIndex + 1;
         for (Segment segment : all.reversed()) {
-            // One that the next does not follow was left by a cut that a crash interrupted.
+            // A segment before a gap is left over from a purge that a crash interrupted.
             if (segment.last <= snapshotIndex && (kept >= keepBytes || segment.last + 1 != next)) {
                 return segment.last;
             }

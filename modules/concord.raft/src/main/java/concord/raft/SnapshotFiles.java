@@ -23,12 +23,11 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
-/// The snapshots of a group on disk. Each has its MD5 sum beside it, by which another member checks
-/// what it receives.
+/// The snapshot files of a group. Each has an MD5 file, with which a receiving member verifies it.
 ///
-/// Ratis takes a directory that it cannot read in full for one without snapshots, and its clean-up
-/// deletes the sum of one that is just being written. So both are done here, and what cannot be
-/// read is an error.
+/// Ratis treats a partly unreadable directory as having no snapshots, and its cleanup deletes the
+/// checksum of a snapshot in progress. So listing and cleanup are done here, and read failures are
+/// errors.
 final class SnapshotFiles extends SimpleStateMachineStorage {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -37,12 +36,12 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     private volatile Path directory = Path.of("");
     private volatile @Nullable SingleFileSnapshotInfo latest;
 
-    /// A snapshot.
+    /// A snapshot file.
     ///
-    /// @param at where it stands in the log
+    /// @param at its log position
     record Found(Path path, TermIndex at) {}
 
-    /// Takes a group's directory, and deletes what was never finished there.
+    /// Opens a group's snapshot directory and deletes unfinished files.
     @Override
     public void init(RaftStorage storage) throws IOException {
         super.init(storage);
@@ -67,7 +66,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                                         Long.parseLong(name.group(2)))));
     }
 
-    /// The snapshots that are there, the newest first.
+    /// All snapshots, newest first.
     List<Found> all() throws IOException {
         return in(directory);
     }
@@ -96,7 +95,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                 : Stream.empty();
     }
 
-    /// Tells Ratis of a snapshot that is whole and durable.
+    /// Registers a complete, durable snapshot with Ratis.
     void tell(Found snapshot, MD5Hash sum) {
         updateLatestSnapshot(
                 new SingleFileSnapshotInfo(
@@ -105,8 +104,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                         snapshot.at.getIndex()));
     }
 
-    /// Ratis' own looks into the directory each time that it is asked and there is none, which is
-    /// for every message between members.
+    /// Cached, because while there is no snapshot Ratis' implementation lists the directory on
+    /// every call, that is, for every message between members.
     @Override
     public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
         return latest;
@@ -119,7 +118,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         return latest;
     }
 
-    /// Deletes all but the newest.
+    /// Deletes all but the newest `kept` snapshots.
     void deleteOld(int kept) throws IOException {
         for (Found old : all().stream().skip(kept).toList()) {
             Files.deleteIfExists(old.path);
@@ -132,9 +131,9 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         // see deleteOld
     }
 
-    /// Writes an image to a file and its sum beside it, both durable; or nothing when it throws.
+    /// Durably writes an image and its checksum file. Leaves no snapshot if it throws.
     ///
-    /// @param around wraps what is written to
+    /// @param around wraps the output stream
     static MD5Hash write(Image image, Path file, UnaryOperator<OutputStream> around)
             throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY);
@@ -156,8 +155,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         }
     }
 
-    /// Writes the sum of a snapshot that is whole, unless it is there. Without it the snapshot is
-    /// good all the same, so it is no error when there is no room for it.
+    /// Rewrites a missing or wrong checksum of an intact snapshot. The snapshot is valid without
+    /// it, so a failure such as a full disk is only logged.
     static void keepSum(Path snapshot, MD5Hash sum) {
         try {
             if (!sum.equals(readSum(snapshot))) {
@@ -176,7 +175,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         try {
             return MD5FileUtil.readStoredMd5ForFile(snapshot.toFile());
         } catch (IOException e) {
-            return null; // it cannot be read, so it is not there
+            return null; // treated as missing
         }
     }
 

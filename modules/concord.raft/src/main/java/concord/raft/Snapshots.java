@@ -27,15 +27,16 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
-/// Makes snapshots durable and finds the last one again.
+/// Writes durable snapshots and loads the latest one.
 ///
-/// Captured while nothing is applied, in constant time, when enough log has gathered; written on a
-/// thread of its own. What is durable replaces old snapshots and the log before it.
+/// When enough log has accumulated, the state is captured between entries in constant time and
+/// written on a dedicated thread. A durable snapshot replaces older ones and the log that it
+/// covers.
 final class Snapshots {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
-    /// One may be on its way to a follower while the next two are written.
+    /// One may be in transfer to a follower while the next two are written.
     private static final int KEPT = 3;
 
     private final Machine machine;
@@ -57,10 +58,9 @@ final class Snapshots {
     private volatile boolean cancelled;
     private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
 
-    /// @param triggerBytes how much log makes a snapshot
-    /// @param keepBytes how much log stays at least, for followers that are behind; 0 when there
-    ///   are none
-    /// @param onDurable called when one is durable
+    /// @param triggerBytes the log size that triggers a snapshot
+    /// @param keepBytes the minimum amount of log retained for lagging followers; 0 if standalone
+    /// @param onDurable called when a snapshot is durable
     Snapshots(
             Machine machine,
             Observer observer,
@@ -80,22 +80,22 @@ final class Snapshots {
         return files;
     }
 
-    /// Takes a directory to write to.
+    /// Sets the storage to write to.
     void init(RaftStorage raftStorage) throws IOException {
         files.init(raftStorage);
         log = raftStorage.getStorageDir().getCurrentDir().toPath();
     }
 
-    /// A snapshot that was loaded.
+    /// A loaded snapshot.
     ///
-    /// @param at where it stands in the log
-    /// @param logTimeMillis log time there
+    /// @param at its log position
+    /// @param logTimeMillis the log time at that position
     record Loaded(TermIndex at, long logTimeMillis) {}
 
-    /// Restores the machine from the last snapshot.
+    /// Restores the machine from the latest snapshot.
     ///
-    /// @return what it is, or null when there is none
-    /// @throws ConcordException.OpenFailed when it is damaged, or cannot be read
+    /// @return the snapshot, or null if there is none
+    /// @throws ConcordException.OpenFailed if it is damaged or unreadable
     @Nullable Loaded load() {
         try {
             List<SnapshotFiles.Found> all = files.all();
@@ -131,7 +131,7 @@ final class Snapshots {
         return new Loaded(snapshot.at(), position.logTimeMillis());
     }
 
-    /// A snapshot is there. Another member's may have come while an older one was written.
+    /// Records a durable snapshot, unless a newer one arrived from the leader while it was written.
     private synchronized void durable(SnapshotFiles.Found snapshot, MD5Hash sum)
             throws IOException {
         if (snapshot.at().getIndex() > durableIndex) {
@@ -147,8 +147,8 @@ final class Snapshots {
         return !all.isEmpty() && all.getFirst().at().getIndex() > durableIndex;
     }
 
-    /// Looks whether the log goes on where the state is, and cuts it, before Ratis opens it and
-    /// needs room for a new segment.
+    /// Checks that the log continues from the snapshot, and purges it before Ratis opens it and
+    /// needs space for a new segment.
     void joinLog() throws IOException {
         Segments segments = Segments.in(log);
         segments.requireFrom(durableIndex);
@@ -157,7 +157,7 @@ final class Snapshots {
 
     /// Deletes old snapshots.
     ///
-    /// @return up to which entry the log can be cut, -1 when it cannot
+    /// @return the index up to which the log can be purged, or -1
     long cleanUp() throws IOException {
         if (durableIndex < 0) {
             return -1;
@@ -166,9 +166,9 @@ final class Snapshots {
         return Segments.in(log).cutIndex(durableIndex, keepBytes());
     }
 
-    /// What is behind the snapshot, and before it at least as much as it is large: while a follower
-    /// gets the one, so much of the other may come, and were it cut, the follower would need the
-    /// next snapshot.
+    /// The amount of log to retain: everything after the snapshot, and at least the snapshot's size
+    /// before it. That much log can accumulate while a follower receives a snapshot, and purging it
+    /// would force the follower to fetch the next one.
     private long keepBytes() throws IOException {
         return keepBytes == 0 || room.isShort() ? 0 : logBytes + Math.max(keepBytes, lastBytes);
     }
@@ -178,12 +178,12 @@ final class Snapshots {
         return durableIndex;
     }
 
-    /// How much log there is behind the last snapshot.
+    /// The size of the log since the last snapshot.
     long logBytes() {
         return logBytes;
     }
 
-    /// How large the last snapshot is.
+    /// The size of the last snapshot.
     long lastBytes() {
         return lastBytes;
     }
@@ -192,22 +192,22 @@ final class Snapshots {
         return writing;
     }
 
-    /// How long it took to write the last one.
+    /// The time it took to write the last snapshot.
     long lastNanos() {
         return lastNanos;
     }
 
-    /// Counts an entry that was applied and captures when it is time. On the thread that applies.
+    /// Counts an applied entry and takes a snapshot at the threshold. Called on the apply thread.
     void applied(TermIndex at, int bytes) {
-        long gathered = logBytes + bytes; // nobody else adds
+        long gathered = logBytes + bytes; // only this thread adds
         logBytes = gathered;
         if (gathered >= triggerBytes) {
             make(at);
         }
     }
 
-    /// Captures the state, unless the snapshot before is still being written. Nothing may be
-    /// applied meanwhile.
+    /// Captures the state, unless the previous snapshot is still being written. No entry may be
+    /// applied concurrently.
     void make(TermIndex at) {
         if (!writing && !writer.isShutdown()) {
             logBytes = 0;
@@ -217,8 +217,8 @@ final class Snapshots {
         }
     }
 
-    /// Writes a last snapshot when more than `minLogBytes` of log have gathered and there is room,
-    /// and gives up after that long. Only when nothing is applied any more.
+    /// Writes a final snapshot if `minLogBytes` of log have accumulated and there is space,
+    /// cancelling it after `limit`. Call only after applying has stopped.
     void finish(@Nullable TermIndex at, long minLogBytes, Duration limit) {
         if (at != null && logBytes >= minLogBytes && hasRoom()) {
             make(at);
@@ -268,7 +268,7 @@ final class Snapshots {
         }
     }
 
-    /// Ends a write that a stopping member can no longer wait for, or that there is no room for.
+    /// Aborts a snapshot write when shutdown times out or disk space runs out.
     private final class Guarded extends OutputStream {
         private static final int LOOK_EVERY_BYTES = 1 << 20;
 

@@ -14,15 +14,15 @@ import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
-/// Writes a Raft group of one member: a snapshot, the term, and a configuration that names it. No
-/// log, as after a leader's snapshot was received.
+/// Writes a single-member Raft group: a snapshot, the term and a configuration. It has no log, like
+/// a member that has just installed a leader's snapshot.
 final class SoleGroup {
 
     private SoleGroup() {}
 
-    /// Writes it where nothing is.
+    /// Writes the group into an empty directory.
     ///
-    /// @param at where the snapshot stands; the group is in that term and has that index behind it
+    /// @param at the snapshot's position, which becomes the group's term and last index
     static void write(Path directory, Peer member, TermIndex at, Image image) throws IOException {
         Files.createDirectories(directory);
         RaftStorageImpl storage = Founders.storage(directory, RaftStorage.StartupOption.FORMAT);

@@ -7,7 +7,7 @@ import concord.core.Role;
 import java.util.List;
 import java.util.Map;
 
-/// A member that is alone and has no network.
+/// The membership API of a standalone member.
 record SoloCluster(String node, String name, String id) implements Cluster {
 
     @Override

@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/// A member that is alone: it opens no port, talks to nobody and is its own majority.
+/// Runs Raft standalone: the member opens no port and is its own majority.
 ///
-/// A data directory that belongs to a cluster with others is refused. Alone it would wait for them
-/// for ever or, where its log does not name them yet, be a second cluster of the same id.
+/// A data directory that belongs to a larger cluster is rejected. The member would wait for the
+/// others forever or, if its log does not name them yet, become a second cluster with the same id.
 final class SoloNetwork extends RaftMode {
 
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
@@ -36,7 +36,7 @@ final class SoloNetwork extends RaftMode {
     SoloNetwork(Settings settings, DataDirectory directory, Member member) throws IOException {
         super(member.clock());
         String node = settings.get(Settings.NODE_ID);
-        // Nobody uses the address now, but a cluster may grow out of this member later.
+        // The address is unused now, but other members may be added later.
         this.self = new Peer(node, new Endpoint("127.0.0.1", settings.get(RaftSettings.PORT)));
         this.directory = directory;
         Optional<ClusterId> known = directory.cluster();
@@ -111,7 +111,7 @@ final class SoloNetwork extends RaftMode {
         }
     }
 
-    /// There is nobody to ask.
+    /// There is no other member to ask.
     @Override
     CompletableFuture<Void> learnTime() {
         return PASSED;
@@ -128,7 +128,7 @@ final class SoloNetwork extends RaftMode {
     @Override
     CompletableFuture<Void> barrier(Consistency level) {
         return isLeading() || level == Consistency.EVENTUAL
-                ? PASSED // alone, a leader needs no quorum but itself
+                ? PASSED // a standalone leader is its own quorum
                 : CompletableFuture.failedFuture(
                         new ConcordException.Unavailable(RaftEngine.NO_LEADER));
     }

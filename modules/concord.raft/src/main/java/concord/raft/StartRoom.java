@@ -6,11 +6,11 @@ import java.lang.management.ManagementFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Whether the heap holds the data that a start reads. When it does not, the start ends with what
-/// they need, before the JVM ends the process and a supervisor begins anew what cannot succeed.
+/// Checks that the data loaded at startup fits in the heap. If it does not, startup fails with the
+/// required size before the JVM dies and a supervisor restarts it in a loop.
 final class StartRoom {
 
-    /// With less left a member that reads its data does not come to its end, nor serve them.
+    /// Above this usage a member can neither finish loading its data nor serve it.
     private static final int EXHAUSTED_PERCENT = 90;
 
     private static final long MIB = 1 << 20;
@@ -25,8 +25,8 @@ final class StartRoom {
         this(HeapUse.maxBytes(), StartRoom::usedBytes, StartRoom::collectGarbage);
     }
 
-    /// @param used how many bytes are in use, garbage included
-    /// @param collect takes the garbage away, or says that it cannot
+    /// @param used supplies the bytes in use, including garbage
+    /// @param collect runs a garbage collection; returns false if it cannot
     StartRoom(long maxBytes, LongSupplier used, BooleanSupplier collect) {
         this.maxBytes = maxBytes;
         this.used = used;
@@ -42,7 +42,7 @@ final class StartRoom {
     private static boolean collectGarbage() {
         long before = collections();
         System.gc();
-        return collections() > before; // an option of the JVM may forbid it
+        return collections() > before; // a JVM option may disable explicit collections
     }
 
     private static long collections() {
@@ -51,9 +51,9 @@ final class StartRoom {
                 .sum();
     }
 
-    /// Goes on only if there is room.
+    /// Throws if the heap is exhausted.
     ///
-    /// @param loaded how much of the data is in memory, from 0 to 1
+    /// @param loaded the fraction of the data loaded so far, from 0 to 1
     /// @throws ConcordException.OpenFailed caused by an [OutOfMemoryError]
     void require(double loaded) {
         if (used.getAsLong() <= lookAt || !collect.getAsBoolean()) {
@@ -73,6 +73,6 @@ final class StartRoom {
                             + "m",
                     new OutOfMemoryError("the data does not fit in the heap"));
         }
-        lookAt = Math.max(exhausted, left + maxBytes / 50); // not for each byte that comes
+        lookAt = Math.max(exhausted, left + maxBytes / 50); // avoids a collection per call
     }
 }

@@ -16,14 +16,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Hashes the state where the log asks for it: SHA-256 of the snapshot as it would be written at
-/// that index. The state is captured in constant time and hashed while writes go on.
+/// Hashes the state when the log requests it: SHA-256 of the snapshot as it would be written at
+/// that index. The state is captured in constant time and hashed while writes continue.
 ///
-/// Hashing may take longer than the log takes to ask again, so only the newest state waits for it:
-/// each one that is captured keeps the store from forgetting what it sees.
+/// Requests can arrive faster than hashing completes, so only the newest capture is queued: each
+/// capture keeps the store from discarding the versions that it references.
 final class StateCheck implements AutoCloseable {
 
-    /// Hashes of this many checks are kept for whoever asks.
+    /// The number of recent hashes retained.
     private static final int KEPT = 8;
 
     private record Captured(long index, Image image) {}
@@ -40,7 +40,7 @@ final class StateCheck implements AutoCloseable {
         this.machine = machine;
     }
 
-    /// Hashes the state, which is at this index. On the thread that applies.
+    /// Hashes the state, which is at this index. Called on the apply thread.
     void at(long index) {
         Captured overtaken = next.getAndSet(new Captured(index, machine.capture()));
         if (overtaken == null) {
@@ -51,7 +51,7 @@ final class StateCheck implements AutoCloseable {
         trim();
     }
 
-    /// Leaves the state at this index out: it was compared in an earlier life of this member.
+    /// Skips a replayed check, which was compared before this member restarted.
     void skip(long index) {
         refuse(index);
         trim();
@@ -87,7 +87,7 @@ final class StateCheck implements AutoCloseable {
         }
     }
 
-    /// The hash at an index, when this member comes there.
+    /// The hash at an index; completes after this member reaches it.
     CompletableFuture<String> of(long index) {
         return hashes.computeIfAbsent(index, _ -> new CompletableFuture<>());
     }

@@ -27,8 +27,8 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
-/// A Raft group on disk, read by Ratis' own readers and without an election: all that its log has,
-/// committed or not, because nobody is left to tell.
+/// A Raft group on disk, read with Ratis' readers and without an election. All log entries are
+/// used, committed or not, because no majority is left to decide.
 final class StoppedGroup implements AutoCloseable {
 
     /// A closed segment and its last entry.
@@ -50,12 +50,12 @@ final class StoppedGroup implements AutoCloseable {
                 Founders.storage(directory, RaftStorage.StartupOption.RECOVER), entryMaxBytes);
     }
 
-    /// The term that it is in.
+    /// The stored term.
     long term() throws IOException {
         return storage.getMetadataFile().getMetadata().getTerm();
     }
 
-    /// Who its members are by the newest configuration that it has seen.
+    /// The newest configuration in the group's files.
     Optional<RaftConfiguration> configuration() throws IOException {
         Newest newest = new Newest(Founders.members(root()).orElse(null));
         read(newest::see);
@@ -78,9 +78,9 @@ final class StoppedGroup implements AutoCloseable {
         }
     }
 
-    /// Brings a fresh machine to the end of the log.
+    /// Replays the snapshot and the whole log into a fresh machine.
     ///
-    /// @return where that is
+    /// @return the position of the last entry
     TermIndex replay(Machine machine, Observer observer) throws IOException {
         Snapshots snapshots =
                 new Snapshots(
@@ -114,7 +114,7 @@ final class StoppedGroup implements AutoCloseable {
         void take(LogEntryProto proto) {
             TermIndex next = TermIndex.valueOf(proto);
             if (next.getIndex() <= at.getIndex()) {
-                return; // the snapshot has it
+                return; // covered by the snapshot
             }
             if (next.getIndex() != at.getIndex() + 1) {
                 throw gap(at.getIndex(), next.getIndex());

@@ -11,22 +11,22 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Hands leadership to another member. Ratis accepts no write while it does, so a member that could
-/// not take it is not even asked, and an attempt is short.
+/// Transfers leadership to another member. Ratis accepts no writes during a transfer, so attempts
+/// are short and only target members that can take over.
 final class Succession {
 
     private static final Duration ATTEMPT = Duration.ofSeconds(2);
 
-    /// How long attempts are repeated while the other member is there: it may only be slow.
+    /// How long to retry while the target responds: it may only be slow.
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    /// How long a member that is not heard, or too far behind, may take to change that.
+    /// How long to wait for an unresponsive or lagging target to recover.
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    /// In entries: what it lacks is sent to it while no write is accepted.
+    /// The maximum lag in entries: writes are blocked while the target catches up.
     private static final long MAX_LAG = 100;
 
-    /// How long a member that closes tries to hand over.
+    /// How long a closing leader tries to transfer leadership.
     private static final Duration FAREWELL = Duration.ofSeconds(1);
 
     private static final long PAUSE_NANOS = 20_000_000;
@@ -36,7 +36,7 @@ final class Succession {
     private final Followers followers;
     private final Duration silence;
 
-    /// @param silence after how long a follower counts as one that does not answer
+    /// @param silence the time after which a follower counts as unresponsive
     Succession(String node, RaftMember raft, Followers followers, Duration silence) {
         this.node = node;
         this.raft = raft;
@@ -44,13 +44,12 @@ final class Succession {
         this.silence = silence;
     }
 
-    /// How many committed entries a follower lacks; -1 when it does not answer.
+    /// A follower's lag in committed entries; -1 if it is unresponsive.
     long lag(String id) {
         return followers.lag(id, raft.committedIndex(), silence);
     }
 
-    /// The member that is to lead when this one goes: of those that answer the one that lacks
-    /// least.
+    /// The best successor: the responsive member with the least lag.
     Optional<String> successor() {
         return raft.configuration().map(RaftConfiguration::getCurrentPeers).stream()
                 .flatMap(Collection::stream)
@@ -60,9 +59,9 @@ final class Succession {
                 .min(Comparator.comparingLong(this::lag));
     }
 
-    /// Hands leadership to a member.
+    /// Transfers leadership to a member.
     ///
-    /// @throws ConcordException.Unavailable when it did not come about, with the reason
+    /// @throws ConcordException.Unavailable if the transfer failed, with the reason
     void handTo(String id) {
         long end = System.nanoTime() + LIMIT.toNanos();
         while (true) {
@@ -81,8 +80,8 @@ final class Succession {
         }
     }
 
-    /// Hands over because this member closes, so that the others need not notice that it is gone.
-    /// It closes all the same when no other member can lead.
+    /// Transfers leadership before closing, which spares the others an election timeout. Best
+    /// effort: the member closes even if no other can lead.
     void leave() {
         Optional<String> next = raft.leads().isPresent() ? successor() : Optional.empty();
         if (next.isEmpty()) {

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// Looks for members of a cluster that may still live. Who answers refuses a recovery; silence
-/// proves nothing, and is the operator's to judge.
+/// Probes for surviving members of a cluster. Any reply blocks a recovery; silence proves nothing,
+/// and is left to the operator's judgement.
 ///
-/// @param links the connections to ask by
+/// @param links the connections to use
 /// @param name `cluster.name`
 /// @param cluster the id of the cluster
 record Survivors(Links links, String name, ClusterId cluster) {
@@ -27,9 +27,10 @@ record Survivors(Links links, String name, ClusterId cluster) {
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
     private static final int CONNECT_LIMIT_MILLIS = 1_000;
 
-    /// Asks all of them at once.
+    /// Probes all peers concurrently.
     ///
-    /// @throws ConcordException.ConditionFailed when one answers, or something does in its place
+    /// @throws ConcordException.ConditionFailed if one replies or an unidentified process listens
+    ///   at its address
     void requireNone(Collection<Peer> peers) {
         Map<Peer, CompletableFuture<byte[]>> calls = new LinkedHashMap<>();
         for (Peer peer : peers) {
@@ -72,7 +73,7 @@ record Survivors(Links links, String name, ClusterId cluster) {
         }
     }
 
-    /// A member that hangs, or that does not speak our TLS, lives all the same.
+    /// A member that hangs, or whose TLS settings differ, is still alive.
     private static void requireNoListener(Peer peer, Throwable why) {
         if (listens(peer.address())) {
             throw new ConcordException.ConditionFailed(

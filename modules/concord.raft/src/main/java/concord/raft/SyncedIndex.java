@@ -7,18 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// Up to which entry a member's log is synced for sure: the file `synced` beside it.
+/// The index up to which the log is known to be synced, stored in the group's `synced` file.
 ///
-/// Ratis writes all entries that wait and syncs once, and a disk that loses power may have kept the
-/// second and not the first. Nothing of it was acknowledged, but that does not show in the log. Up
-/// to the noted entry it was.
+/// Ratis writes all pending entries and syncs once, so after a power loss a later entry may survive
+/// while an earlier one does not. Neither was acknowledged, but the log does not show that. Entries
+/// up to the recorded index may have been.
 ///
-/// The note is written in place, now and then, and never synced itself: whenever it gets to the
-/// disk it is true, and an old one only says less. It is one long and its complement, in one
-/// sector.
+/// The file is periodically overwritten in place without a sync: its value is true whenever it
+/// reaches the disk, and a stale value only claims less. It holds one long and its complement,
+/// within one sector.
 final class SyncedIndex implements AutoCloseable {
 
-    /// What is read when nothing is noted: all of the log may have been acknowledged.
+    /// The value when no index is recorded: the whole log may have been acknowledged.
     static final long UNKNOWN = Long.MAX_VALUE;
 
     private final FileChannel file;
@@ -40,7 +40,7 @@ final class SyncedIndex implements AutoCloseable {
         return group.resolve("synced");
     }
 
-    /// What was noted last, as far as it got to the disk.
+    /// The last recorded index that reached the disk.
     static long read(Path group) throws IOException {
         Path path = path(group);
         if (!Files.exists(path)) {
@@ -55,8 +55,7 @@ final class SyncedIndex implements AutoCloseable {
         return note.getLong() == ~index ? index : UNKNOWN;
     }
 
-    /// @param index the last entry that is synced; may be less than before, when entries of an old
-    ///   leader were replaced
+    /// @param index the last synced entry; may decrease when an old leader's entries are replaced
     void note(long index) throws IOException {
         if (index != noted) {
             write(index);

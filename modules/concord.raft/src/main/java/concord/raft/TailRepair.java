@@ -11,19 +11,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/// Makes a log as a crash has left it one that can be trusted, before Ratis reads it.
+/// Repairs the log after a crash, before Ratis reads it.
 ///
-/// What was being written is cut, and nothing else: Ratis itself can only refuse such a log or
-/// overlook any damage. And what is whole is synced: the process may have been killed between a
-/// write and its sync, and Ratis takes whatever it reads for durable, serves it, counts it towards
-/// a majority and never syncs it again. A later loss of power would take it away.
+/// Only a torn write is truncated; Ratis itself can only reject such a log or ignore all
+/// corruption. Intact entries are synced: the process may have been killed between a write and its
+/// sync, and Ratis treats everything it reads as durable, serves it, counts it towards a majority
+/// and never syncs it again. A later power loss would then lose it.
 final class TailRepair {
 
     private TailRepair() {}
 
-    /// Repairs the open segment in a directory, after a copy, and syncs all of them.
+    /// Repairs the open segment, keeping a copy, and syncs all segments.
     ///
-    /// @throws ConcordException.OpenFailed when it is damaged elsewhere than at its end
+    /// @throws ConcordException.OpenFailed if the damage is not a torn tail
     static void repair(Path segments, Path copies, Observer observer) {
         try {
             for (Segments.Segment segment : Segments.in(segments).all()) {
@@ -69,8 +69,7 @@ final class TailRepair {
         return copy;
     }
 
-    /// The first damage in the closed segments of a directory: what to tell when Ratis has refused
-    /// the log.
+    /// Finds the first damage in the closed segments, to explain why Ratis rejected the log.
     static Optional<ConcordException.OpenFailed> findDamage(Path segments) {
         try {
             for (Segments.Segment segment : Segments.in(segments).all()) {

@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Tells which steps a traced proposal has taken on this member: those of its own callers, and, on
-/// the leader, those of callers of other members.
+/// Reports the trace spans of sampled proposals: local ones and, on the leader, forwarded ones.
 ///
-/// A member sends the contexts of its sampled proposals along with the batch. They are kept here
-/// until the entry is applied, and never in it: the log and the state know of no trace.
+/// A member sends the trace contexts along with the batch. They are kept here until the entry is
+/// applied, and never stored in the log or the state.
 final class TraceSteps {
 
-    /// Entries that may be on their way; of more, the oldest are not told of.
+    /// The maximum number of forwarded entries tracked; beyond it the oldest are dropped.
     private static final int FORWARDED_MAX = 1024;
 
     private final String node;
@@ -33,7 +32,7 @@ final class TraceSteps {
         this.observer = observer;
     }
 
-    /// Another member's entry is here, and belongs to these.
+    /// Records the traces of an entry forwarded by another member.
     void forwarded(Origin origin, List<TraceContext> traces) {
         synchronized (forwarded) {
             forwarded.putIfAbsent(origin, new Forwarded(traces, System.nanoTime()));
@@ -80,7 +79,7 @@ final class TraceSteps {
         observer.on(new Event.Traced(node, step, trace, start, end, index, true));
     }
 
-    /// Tells of a barrier when it is passed, if there was something to wait for.
+    /// Reports the duration of a read barrier, if it had to wait.
     CompletableFuture<Void> timed(CompletableFuture<Void> barrier, Consistency level) {
         if (!barrier.isDone()) {
             long start = System.nanoTime();

@@ -2,8 +2,8 @@ package concord.raft;
 
 import concord.core.spi.TraceContext;
 
-/// A proposal of something that is traced, on its way.
+/// A pending proposal whose trace is sampled.
 ///
-/// @param trace what it is a part of
-/// @param startNanos since when it waits, by [System#nanoTime]
+/// @param trace its trace context
+/// @param startNanos the [System#nanoTime] at which it was proposed
 record Traced(TraceContext trace, long startNanos) {}

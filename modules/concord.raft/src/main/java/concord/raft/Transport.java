@@ -17,22 +17,22 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
 
-/// How a member talks to others: not at all, or by gRPC.
+/// The transport between members: gRPC, or none for a standalone member.
 ///
 /// @param properties Ratis' settings
-/// @param parameters objects that Ratis hands to the transport
+/// @param parameters objects that Ratis passes to the transport
 record Transport(RaftProperties properties, Parameters parameters) {
 
-    /// The transport of a member that is alone and opens no port.
+    /// The transport of a standalone member, which opens no port.
     static Transport solo(Settings settings, Path directory) {
         return new Transport(RatisConfiguration.solo(settings, directory), new Parameters());
     }
 
-    /// The transport of a member with a network: Ratis' gRPC server, with our own service in it.
+    /// The transport of a cluster member: Ratis' gRPC server with Concord's peer service added.
     ///
-    /// @param followers learns of the followers while this member leads
-    /// @param addresses where the others are
-    /// @param tls how to encrypt, null for not at all
+    /// @param followers tracks the followers while this member leads
+    /// @param addresses the addresses of the other members
+    /// @param tls the TLS configuration, or null for plaintext
     static Transport grpc(
             Settings settings,
             Path directory,
@@ -48,7 +48,7 @@ record Transport(RaftProperties properties, Parameters parameters) {
                 parameters,
                 (builder, _) -> {
                     builder.addService(service.definition());
-                    builder.intercept(new OneAtATime()); // what comes first is nearest to Ratis
+                    builder.intercept(new OneAtATime()); // the first is closest to Ratis
                     builder.intercept(new Candidates(followers::standsForElection));
                     builder.intercept(new Addressee(node));
                     if (!wire.equals(Surroundings.Wire.OPEN)) {

@@ -7,17 +7,17 @@ import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/// The voters of the next configuration, all of the same priority, so that none is preferred.
+/// Builds the voters of the next configuration, all with equal priority so that none is preferred.
 ///
-/// Ratis takes a configuration in which only addresses differ for the one that there is, answers
-/// that it was changed, and changes nothing. One in which priorities differ it puts into the log.
-/// So where the members stay the same, all of them get another priority.
+/// Ratis treats a configuration that differs only in addresses as unchanged: it reports success and
+/// does nothing. It does log a change of priorities. So when the member ids stay the same, all
+/// members get a new priority.
 final class Voters {
 
     private Voters() {}
 
-    /// @param from the voters now
-    /// @param to those that are to vote
+    /// @param from the current voters
+    /// @param to the new voters
     static List<RaftPeer> next(Collection<RaftPeer> from, Collection<RaftPeer> to) {
         int highest = from.stream().mapToInt(RaftPeer::getPriority).max().orElse(0);
         int priority = ids(from).equals(ids(to)) ? 1 - highest : highest;

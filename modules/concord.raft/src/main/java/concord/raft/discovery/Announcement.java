@@ -2,12 +2,11 @@ package concord.raft.discovery;
 
 import concord.raft.peer.Peer;
 
-/// What a member tells of itself by multicast.
+/// A member's multicast announcement.
 ///
 /// @param cluster its `cluster.name`
-/// @param member who it is, and where the others reach it
-/// @param sentMillis when it was sent, by the wall clock of its sender
-/// @param instance drawn at random when the sender starts
-/// @param sequence how many the sender has sent before; with `instance`, no two announcements are
-///   the same
+/// @param member its id and advertised address
+/// @param sentMillis the send time, by the sender's wall clock
+/// @param instance a random number chosen when the sender starts
+/// @param sequence the number of earlier announcements; unique together with `instance`
 record Announcement(String cluster, Peer member, long sentMillis, long instance, long sequence) {}

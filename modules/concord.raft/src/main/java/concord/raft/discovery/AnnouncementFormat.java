@@ -31,7 +31,7 @@ final class AnnouncementFormat {
     /// The version that is written and read.
     static final int VERSION = 1;
 
-    /// More than the longest announcement has.
+    /// An upper bound on the size of an announcement.
     static final int MAX_BYTES = 512;
 
     private static final int MAGIC = 0x434E4344;
@@ -58,8 +58,8 @@ final class AnnouncementFormat {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /// What a datagram says, whoever wrote it: [#isSigned(byte[])] tells whether to believe it.
-    /// Empty when it is no announcement, or one of a version that is not known here.
+    /// Parses a datagram without authenticating it; see [#isSigned(byte[])]. Empty if it is
+    /// malformed or has an unknown version.
     static Optional<Announcement> read(byte[] datagram) {
         if (datagram.length < SIGNATURE_BYTES || datagram.length > MAX_BYTES) {
             return Optional.empty();
@@ -89,11 +89,11 @@ final class AnnouncementFormat {
         }
     }
 
-    /// Whether who wrote the datagram knows the secret.
+    /// Whether the datagram is signed with the secret.
     boolean isSigned(byte[] datagram) {
         int length = datagram.length - SIGNATURE_BYTES;
         return length >= 0
-                && MessageDigest.isEqual( // takes as long for a near miss as for a far one
+                && MessageDigest.isEqual( // constant-time comparison
                         signature(datagram, length),
                         Arrays.copyOfRange(datagram, length, datagram.length));
     }

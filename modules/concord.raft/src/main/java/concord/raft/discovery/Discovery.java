@@ -3,19 +3,19 @@ package concord.raft.discovery;
 import concord.raft.peer.Endpoint;
 import java.util.Set;
 
-/// Where members of the cluster may be reached now.
+/// A source of addresses at which cluster members may be reachable.
 ///
-/// It is asked again and again while a cluster forms, and says only where to knock: who answers
-/// there, and whether it belongs here, is found out over the connection.
+/// It is polled while a cluster forms, and only supplies candidates: a member's identity and
+/// cluster are checked over the connection.
 public interface Discovery extends AutoCloseable {
 
-    /// The endpoints that are known now, in a stable order. This member's own may be among them,
-    /// and so may ones where nobody answers any more. May wait for a name server.
+    /// The currently known endpoints, in a stable order. They may include this member's own and
+    /// stale ones. May block on a name server.
     ///
-    /// A look-up that fails is an empty set, and a line in the log when failing begins.
+    /// A failed lookup returns an empty set; the first of a series of failures is logged.
     Set<Endpoint> endpoints();
 
-    /// Stops looking; [#endpoints()] may be empty after that.
+    /// Stops discovery; [#endpoints()] may be empty afterwards.
     @Override
     void close();
 }

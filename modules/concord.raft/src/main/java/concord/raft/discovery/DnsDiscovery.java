@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Every address of a name in DNS, such as that of a headless service in Kubernetes.
+/// Discovers all addresses of a DNS name, such as a headless service in Kubernetes.
 ///
-/// The JVM remembers answers for a while (`networkaddress.cache.ttl`, 30 s unless set, 5 s in the
-/// image; failures 10 s), so a member that has just got its address may be seen that much later.
+/// The JVM caches lookups (`networkaddress.cache.ttl`: 30 s by default, 5 s in the image; failures
+/// 10 s), so a new address may appear that much later.
 public final class DnsDiscovery implements Discovery {
 
     private static final String SETTING = "cluster.dns-name";
 
-    /// Looks names up.
+    /// Resolves host names.
     @FunctionalInterface
     interface Resolver {
         InetAddress[] addresses(String host) throws UnknownHostException;
@@ -45,8 +45,8 @@ public final class DnsDiscovery implements Discovery {
     /// Discovery of all addresses of a name.
     ///
     /// @param name `cluster.dns-name`: a name, with or without a port
-    /// @param defaultPort the port when the name has none
-    /// @throws concord.core.ConcordException.InvalidRequest when it is no name
+    /// @param defaultPort the port if the name has none
+    /// @throws concord.core.ConcordException.InvalidRequest if the name is invalid
     public static DnsDiscovery of(String name, int defaultPort) {
         return new DnsDiscovery(
                 name, defaultPort, InetAddress::getAllByName, System.getLogger("concord.raft"));
@@ -82,8 +82,7 @@ public final class DnsDiscovery implements Discovery {
                                 Collections::unmodifiableSet));
     }
 
-    /// Such an address is of use only with the name of an interface, which differs between
-    /// machines.
+    /// A link-local address needs an interface name, which differs between machines.
     private static boolean isOfOneLink(InetAddress address) {
         return address instanceof Inet6Address && address.isLinkLocalAddress();
     }

@@ -11,14 +11,13 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The members that announced themselves lately, by id: one that moves is known at its new address
-/// alone. Safe for many threads.
+/// The recently announced members, by id, so that a new address replaces the old one. Thread-safe.
 final class HeardMembers {
 
-    /// After how long a silence a member is forgotten: ten announcements lost in a row.
+    /// The time after which a silent member expires: ten consecutive lost announcements.
     static final Duration SILENCE = Duration.ofSeconds(10);
 
-    /// More than any cluster has, and a bound to what whoever knows the secret can fill.
+    /// Exceeds any cluster's size, and bounds the memory that a holder of the secret can fill.
     static final int MAX_MEMBERS = 64;
 
     private record Heard(Peer member, long nanos) {}
@@ -26,14 +25,14 @@ final class HeardMembers {
     private final LongSupplier nanoTime;
     private final Map<String, Heard> heard = new TreeMap<>();
 
-    /// @param nanoTime a clock that only goes forward
+    /// @param nanoTime a monotonic clock
     HeardMembers(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    /// Notes that a member announced itself.
+    /// Records an announcement.
     ///
-    /// @return whether it is new, or new at that address
+    /// @return whether the member or its address is new
     synchronized boolean heard(Peer member) {
         forgetSilent();
         if (heard.size() >= MAX_MEMBERS && !heard.containsKey(member.id())) {
@@ -43,7 +42,7 @@ final class HeardMembers {
         return before == null || !before.member().equals(member);
     }
 
-    /// Where they are, in the order of their ids.
+    /// The members' addresses, ordered by id.
     synchronized Set<Endpoint> endpoints() {
         forgetSilent();
         Set<Endpoint> endpoints = new LinkedHashSet<>();

@@ -18,19 +18,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Members of one subnet that announce themselves by UDP multicast, once a second.
+/// Discovers members on one subnet, which announce themselves by UDP multicast once a second.
 ///
-/// Announcements are signed with `cluster.secret` (HMAC-SHA256) and each is believed once, within
-/// 30 s of when it was sent: a stranger cannot add an endpoint, by its own words or by a member's.
-/// They are not encrypted. A member that is silent for 10 s is forgotten.
+/// Announcements are signed with `cluster.secret` (HMAC-SHA256) and each is accepted once, within
+/// 30 s of being sent, so an attacker cannot add an endpoint by forgery or replay. They are not
+/// encrypted. A member that is silent for 10 s expires.
 public final class MulticastDiscovery implements Discovery {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /// How many announcements until interfaces that have come up since are joined.
+    /// The number of announcements between checks for new interfaces.
     private static final int ROUNDS_UNTIL_JOIN = 10;
 
-    /// So that a flood of datagrams does not hold up what this member announces itself.
+    /// Keeps a flood of datagrams from delaying this member's own announcements.
     private static final int RECEIVED_AT_ONCE = 256;
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -73,16 +73,16 @@ public final class MulticastDiscovery implements Discovery {
         this.thread = Thread.ofPlatform().daemon().name("concord-multicast").unstarted(this::run);
     }
 
-    /// Begins to announce this member and to listen to others.
+    /// Starts announcing this member and listening for others.
     ///
     /// @param group `cluster.multicast-group`: a multicast address and a port
     /// @param cluster `cluster.name`
-    /// @param self this member, at the address that it announces
+    /// @param self this member, at its advertised address
     /// @param secret `cluster.secret`
     /// @param surroundings clocks
-    /// @throws ConcordException.InvalidRequest when the secret is missing or the group is no
+    /// @throws ConcordException.InvalidRequest if the secret is missing or the group is not a
     ///   multicast address
-    /// @throws ConcordException.OpenFailed when this machine does no multicast
+    /// @throws ConcordException.OpenFailed if this machine does not support multicast
     public static MulticastDiscovery open(
             String group, String cluster, Peer self, String secret, Surroundings surroundings) {
         if (secret.isEmpty()) {
@@ -113,7 +113,7 @@ public final class MulticastDiscovery implements Discovery {
                 return new InetSocketAddress(address, endpoint.port());
             }
         } catch (IllegalArgumentException e) {
-            // a name: refused below
+            // a host name: rejected below
         }
         throw new ConcordException.InvalidRequest(
                 "cluster.multicast-group is '"
@@ -229,7 +229,7 @@ public final class MulticastDiscovery implements Discovery {
         try {
             thread.join();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // it ends by itself
+            Thread.currentThread().interrupt(); // the thread stops on its own
         }
     }
 }

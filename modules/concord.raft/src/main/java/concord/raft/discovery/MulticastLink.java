@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A UDP socket in a multicast group, on the loopback interface and on every other that can do
-/// multicast. Datagrams stay on the subnet (time to live 1). For one thread.
+/// A UDP socket joined to a multicast group on loopback and on every multicast-capable interface.
+/// Datagrams stay on the subnet (TTL 1). Not thread-safe.
 final class MulticastLink implements Closeable {
 
     private static final int TIME_TO_LIVE = 1;
@@ -30,10 +30,10 @@ final class MulticastLink implements Closeable {
     private final InetSocketAddress group;
     private final DatagramChannel channel;
 
-    /// By index: an interface that goes and comes back is another one.
+    /// Keyed by index: an interface that is removed and recreated counts as new.
     private final Map<Integer, NetworkInterface> joined = new LinkedHashMap<>();
 
-    /// Why an interface does not take part, by its name.
+    /// The failure of each unusable interface, by name.
     private final Map<String, String> failures = new TreeMap<>();
 
     private final ByteBuffer received = ByteBuffer.allocate(AnnouncementFormat.MAX_BYTES + 1);
@@ -93,7 +93,7 @@ final class MulticastLink implements Closeable {
         }
     }
 
-    /// Members on one machine listen to one port: some systems want the one option, some the other.
+    /// Lets members on one machine share the port. The required option depends on the system.
     private static void shareThePort(DatagramChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
         if (channel.supportedOptions().contains(StandardSocketOptions.SO_REUSEPORT)
@@ -102,7 +102,7 @@ final class MulticastLink implements Closeable {
         }
     }
 
-    /// Joins the group on interfaces that have come up since. Ones that went are dropped.
+    /// Joins the group on new interfaces and drops those that have disappeared.
     void joinInterfaces() throws SocketException {
         Map<Integer, NetworkInterface> present = new LinkedHashMap<>();
         failures.clear();
@@ -137,10 +137,10 @@ final class MulticastLink implements Closeable {
                         .anyMatch(address -> address instanceof Inet4Address == isIpv4);
     }
 
-    /// Sends a datagram through every interface, each its own: one that arrives through two of them
-    /// must not look like a replay.
+    /// Sends a distinct datagram on each interface, so that arrival through two of them does not
+    /// look like a replay.
     ///
-    /// @return through how many it went
+    /// @return the number of datagrams sent
     int send(Supplier<byte[]> datagrams) {
         int sent = 0;
         for (NetworkInterface through : joined.values()) {
@@ -155,7 +155,7 @@ final class MulticastLink implements Closeable {
         return sent;
     }
 
-    /// The next datagram that has arrived, cut after one byte more than an announcement may have.
+    /// The next received datagram, truncated to one byte more than the largest announcement.
     Optional<byte[]> receive() throws IOException {
         received.clear();
         if (channel.receive(received) == null) {
@@ -170,12 +170,12 @@ final class MulticastLink implements Closeable {
         return channel;
     }
 
-    /// The names of the interfaces that take part.
+    /// The names of the joined interfaces.
     Stream<String> interfaces() {
         return joined.values().stream().map(NetworkInterface::getName);
     }
 
-    /// That no interface of this machine takes datagrams for the group, and what to do.
+    /// The error for a machine on which no interface can reach the group.
     ConcordException.OpenFailed noInterface() {
         return failed(
                 group,

@@ -6,14 +6,14 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Decides on each datagram that arrives, and keeps who may be believed. For one thread.
+/// Validates incoming datagrams and records the authenticated members. Not thread-safe.
 final class Reception {
 
-    /// How much the wall clocks of two members may differ.
+    /// The maximum clock skew between members.
     static final Duration WINDOW = Duration.ofSeconds(30);
 
-    /// Seven members that send through four interfaces each second fill less than half of it in two
-    /// windows.
+    /// The replay cache size. Seven members sending on four interfaces each second fill less than
+    /// half of it in two windows.
     static final int REMEMBERED = 4096;
 
     private final String cluster;
@@ -25,13 +25,13 @@ final class Reception {
     private final System.Logger log;
     private final ReplayGuard replays = new ReplayGuard(WINDOW, REMEMBERED);
 
-    /// @param cluster the cluster whose members are listened to
+    /// @param cluster the name of the cluster whose announcements are accepted
     /// @param self this member
-    /// @param instance the instance in what it sends itself
-    /// @param format knows the secret
+    /// @param instance the instance number in this member's own announcements
+    /// @param format verifies signatures
     /// @param surroundings clocks
-    /// @param members where those who are believed are kept
-    /// @param log where a member that is heard for the first time is told of
+    /// @param members receives the authenticated members
+    /// @param log receives a line for each newly discovered member
     Reception(
             String cluster,
             Peer self,
@@ -49,7 +49,7 @@ final class Reception {
         this.log = log;
     }
 
-    /// Takes one datagram.
+    /// Processes one datagram.
     Verdict receive(byte[] datagram) {
         Optional<Announcement> read = AnnouncementFormat.read(datagram);
         if (read.isEmpty()) {
@@ -57,7 +57,7 @@ final class Reception {
         }
         Announcement announcement = read.get();
         if (!announcement.cluster().equals(cluster)) {
-            return Verdict.OTHER_CLUSTER; // before its signature: it need not have our secret
+            return Verdict.OTHER_CLUSTER; // checked first: it may use another secret
         }
         if (!format.isSigned(datagram)) {
             return Verdict.FORGED;

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/// Counts announcements that are refused and tells of them once a minute at most: anyone on the
-/// network can send datagrams, and must not fill the log with them.
+/// Counts rejected announcements and logs a summary at most once a minute: anyone on the network
+/// can send datagrams, and must not be able to flood the log.
 final class Refusals {
 
-    /// How long at least between two lines in the log.
+    /// The minimum interval between log lines.
     static final Duration PAUSE = Duration.ofMinutes(1);
 
     private final System.Logger log;
@@ -19,23 +19,22 @@ final class Refusals {
     private final Map<Verdict, Long> counts = new EnumMap<>(Verdict.class);
     private long nextLineNanos;
 
-    /// @param log where the lines go
-    /// @param nanoTime a clock that only goes forward
+    /// @param log receives the summaries
+    /// @param nanoTime a monotonic clock
     Refusals(System.Logger log, LongSupplier nanoTime) {
         this.log = log;
         this.nanoTime = nanoTime;
         this.nextLineNanos = nanoTime.getAsLong();
     }
 
-    /// Counts one.
+    /// Counts a verdict.
     void count(Verdict verdict) {
         if (verdict.level() != Level.OFF) {
             counts.merge(verdict, 1L, Long::sum);
         }
     }
 
-    /// Tells of those counted since the last line, when that was long enough ago. At the highest
-    /// level among them.
+    /// Logs the counts since the last summary, at their highest level, if the interval has elapsed.
     void report() {
         long now = nanoTime.getAsLong();
         if (counts.isEmpty() || now - nextLineNanos < 0) {

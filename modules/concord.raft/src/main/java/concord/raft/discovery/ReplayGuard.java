@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.TreeSet;
 
-/// Lets every announcement through once.
+/// Accepts each announcement at most once.
 ///
-/// What was sent more than a window before or after now, by two wall clocks, is refused: clocks of
-/// members must differ by less. What was sent within it is remembered, and refused when it comes
-/// again. What is forgotten, for its age or for want of room, leaves a floor behind: nothing sent
-/// before that is let through ever again, even when the clock here is set back.
+/// An announcement sent more than one window before or after the local time is rejected, so clock
+/// skew between members must be smaller. Announcements within the window are remembered, and
+/// duplicates are rejected. Evicting one, by age or for capacity, raises a floor: nothing sent
+/// before it is accepted again, even if the local clock is set back.
 ///
-/// A member that has just started remembers nothing, so what was recorded in the window before can
-/// reach it once: it was true less than a window ago.
+/// A member that has just started remembers nothing, so a recording from the preceding window can
+/// be accepted once. Its content was true less than a window ago.
 final class ReplayGuard {
 
-    /// What becomes of an announcement.
+    /// The result of a check.
     enum Answer {
-        /// It was not seen before.
+        /// Not seen before.
         FRESH,
-        /// It was, or may have been.
+        /// Seen before, or possibly so.
         REPLAYED,
         /// It was sent too long before or after now.
         OUTSIDE_WINDOW
@@ -36,14 +36,14 @@ final class ReplayGuard {
                             .thenComparingLong(Seen::sequence));
     private long floorMillis = Long.MIN_VALUE;
 
-    /// @param window how much clocks may differ
-    /// @param capacity how many announcements are remembered at most
+    /// @param window the maximum clock skew
+    /// @param capacity the maximum number of announcements remembered
     ReplayGuard(Duration window, int capacity) {
         this.windowMillis = window.toMillis();
         this.capacity = capacity;
     }
 
-    /// Decides on an announcement whose signature is right.
+    /// Checks an announcement with a valid signature.
     Answer check(Announcement announcement, long nowMillis) {
         long sent = announcement.sentMillis();
         while (!seen.isEmpty() && seen.first().sentMillis() < nowMillis - windowMillis) {
@@ -66,7 +66,7 @@ final class ReplayGuard {
         floorMillis = Math.max(floorMillis, seen.removeFirst().sentMillis());
     }
 
-    /// How many announcements are remembered.
+    /// The number of announcements remembered.
     int size() {
         return seen.size();
     }

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The addresses in `cluster.members`, always.
+/// The fixed addresses in `cluster.members`.
 public final class StaticDiscovery implements Discovery {
 
     private final Set<Endpoint> endpoints;

@@ -8,25 +8,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/// How a member has come into a cluster: one that is to be formed, or one that it was added to.
-/// Whoever agrees keeps it on disk.
+/// A member's durable agreement to form a new cluster or to join an existing one.
 ///
-/// @param cluster its id
-/// @param coordinator the member that proposes it, or has added this one
-/// @param members who forms it; nobody when this member was added
+/// @param cluster the cluster id
+/// @param coordinator the member that proposed the cluster, or that added this member
+/// @param members the initial members; empty if this member was added
 public record Agreement(String cluster, String coordinator, List<Peer> members) {
 
-    /// Keeps a copy.
+    /// Copies the list.
     public Agreement {
         members = List.copyOf(members);
     }
 
-    /// The one that is kept on disk, if there is one.
+    /// The stored agreement, if any.
     public static Optional<Agreement> kept(Formation.Disk disk) throws IOException {
         return disk.formation().map(Agreement::read);
     }
 
-    /// The others that it is with.
+    /// The names of the other parties to the agreement.
     public List<String> others(String self) {
         List<String> names =
                 isAdded() ? List.of(coordinator) : members.stream().map(Peer::id).toList();
@@ -54,7 +53,7 @@ public record Agreement(String cluster, String coordinator, List<Peer> members) 
                 Json.members(object));
     }
 
-    /// As it is kept.
+    /// The stored form.
     public String text() {
         return new String(Json.bytes(json()), StandardCharsets.UTF_8);
     }

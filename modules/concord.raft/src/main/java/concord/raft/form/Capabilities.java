@@ -4,22 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.spi.Machine;
 
-/// What a member can take, as it tells the others.
+/// The capabilities that a member reports to the others.
 ///
-/// @param commandFormat the newest encoding of commands that it reads; the formats of log entries
-///   and snapshots follow from it
-/// @param valueMaxBytes the largest value that it accepts, [#UNBOUNDED] when it names none
-/// @param storeMaxBytes how much its store may hold, [#UNBOUNDED] when it names no bound
+/// @param commandFormat the newest command encoding that it reads, which also determines the
+///   formats of log entries and snapshots
+/// @param valueMaxBytes the largest value that it accepts, or [#UNBOUNDED]
+/// @param storeMaxBytes the size limit of its store, or [#UNBOUNDED]
 public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxBytes) {
 
-    /// No limit is named.
+    /// No limit was reported.
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
-    /// What is known of a member that says nothing, as those of the first release.
+    /// Assumed for a member that reports nothing, like those of the first release.
     public static final Capabilities UNSAID =
             new Capabilities(Machine.FIRST_FORMAT, UNBOUNDED, UNBOUNDED);
 
-    /// What both can take.
+    /// The capabilities that both have in common.
     public Capabilities and(Capabilities other) {
         return new Capabilities(
                 Math.min(commandFormat, other.commandFormat),
@@ -27,7 +27,7 @@ public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxB
                 Math.min(storeMaxBytes, other.storeMaxBytes));
     }
 
-    /// The same, but for the format.
+    /// A copy with another command format.
     public Capabilities reading(int format) {
         return format == commandFormat
                 ? this

@@ -25,18 +25,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Makes ONE cluster of members that start apart, whenever and in whatever order they do.
+/// Forms exactly one cluster from members that start independently, at any time and in any order.
 ///
-/// A member without data asks everybody whom it finds who he is. When as many as are expected are
-/// there, the one with the lowest name proposes a cluster: a new id and the list of its members.
-/// Each of them keeps the proposal on disk and agrees; when all have, the proposer makes it final.
-/// It is a two-phase commit: nobody votes in a cluster that not all have agreed to, and who has
-/// agreed to one agrees to no other until its proposer takes it back, which he does for a proposer
-/// with a lower name, or when the others have formed a cluster without him.
+/// A member without data asks every discovered address for an introduction. Once the expected
+/// number of members is present, the one with the lowest name proposes a cluster: a new id and a
+/// member list. Each member stores the proposal and agrees; when all have, the proposer commits it.
+/// This is a two-phase commit: no member votes in a cluster that not all have agreed to, and a
+/// member that has agreed accepts no other proposal until the proposer withdraws. A proposer
+/// withdraws in favour of one with a lower name, or when the others have formed a cluster without
+/// it.
 ///
-/// Because all members of a new cluster have kept its id before anyone used it, a member that the
-/// others know and that has no data has lost it. Such a member must not vote: what it had
-/// acknowledged is gone. It is refused.
+/// All initial members store the cluster id before it is used, so a known member without data must
+/// have lost it. Such a member is rejected: it must not vote without the entries that it
+/// acknowledged.
 public final class Formation {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -44,22 +45,22 @@ public final class Formation {
     private static final long PAUSE_MILLIS = 200;
     private static final long SAY_AGAIN_NANOS = 10_000_000_000L;
 
-    /// Where this member keeps what it has agreed to.
+    /// Storage for this member's agreement.
     public interface Disk {
-        /// What is kept.
+        /// The stored agreement, if any.
         Optional<String> formation() throws IOException;
 
-        /// Keeps a text, durably.
+        /// Stores an agreement durably.
         void keepFormation(String text) throws IOException;
 
-        /// Forgets it, durably.
+        /// Deletes the agreement durably.
         void dropFormation() throws IOException;
     }
 
-    /// How a member comes into a cluster.
+    /// The cluster that a member joins.
     ///
     /// @param cluster the id
-    /// @param members who forms it; nobody for a member that is added to one that exists
+    /// @param members the initial members; empty for a member added to an existing cluster
     public record Outcome(String cluster, List<Peer> members) {}
 
     private final Peer self;
@@ -74,8 +75,8 @@ public final class Formation {
     private String said = "";
     private long saidNanos;
 
-    /// @param expected how many members form a new cluster
-    /// @param isStatic whether the addresses are those of members that the operator has named
+    /// @param expected the number of members required to form a new cluster
+    /// @param isStatic whether the operator listed the addresses explicitly
     public Formation(
             Peer self,
             String name,
@@ -95,7 +96,7 @@ public final class Formation {
         this.agreement = Agreement.kept(disk).orElse(null);
     }
 
-    /// What this member says of itself while it is in no cluster.
+    /// This member's introduction while it is not in a cluster.
     public synchronized Introduction introduction() {
         Agreement agreed = agreement;
         return new Introduction(
@@ -107,15 +108,15 @@ public final class Formation {
                 Introduction.NOWHERE);
     }
 
-    /// Who has formed a cluster, if this member has formed it with them.
+    /// The initial members of a cluster, if this member was one of them.
     public synchronized List<Peer> founders(String cluster) {
         Agreement agreed = agreement;
         return agreed != null && agreed.cluster().equals(cluster) ? agreed.members() : List.of();
     }
 
-    /// Looks for the others until there is a cluster to be a member of. Blocks.
+    /// Blocks until this member has formed or joined a cluster.
     ///
-    /// @throws ConcordException.OpenFailed when there can be none, with what to do
+    /// @throws ConcordException.OpenFailed if that is impossible, with advice
     public Outcome await() {
         try {
             while (true) {
@@ -152,10 +153,10 @@ public final class Formation {
         if (agreed == null) {
             look(others);
         } else if (others.values().stream().anyMatch(it -> it.cluster().equals(agreed.cluster()))) {
-            finish(agreed); // another one has heard that all have agreed
+            finish(agreed); // another member already knows that all have agreed
         } else if (agreed.coordinator().equals(self.id())) {
             if (others.values().stream().anyMatch(this::isOfAnother)) {
-                takeBack(agreed); // they went on without it
+                takeBack(agreed); // the others formed a cluster without this member
                 forget(agreed.cluster());
             } else {
                 drive(agreed);
@@ -170,13 +171,13 @@ public final class Formation {
         }
     }
 
-    /// Whether another one is a member of a cluster of this name. This member's own is not final
-    /// yet, so it is another.
+    /// Whether the other member is in a cluster of this name. This member's proposal is not
+    /// committed yet, so that must be a different cluster.
     private boolean isOfAnother(Introduction other) {
         return other.name().equals(name) && other.isMember();
     }
 
-    /// Whether the one who proposed a cluster has since gone for another.
+    /// Whether the proposer has since switched to another cluster.
     private static boolean hasTakenBack(Introduction other, Agreement agreed) {
         return other.node().equals(agreed.coordinator())
                 && (other.isMember()
@@ -302,7 +303,7 @@ public final class Formation {
         drive(proposed);
     }
 
-    /// Asks all members to agree, and makes the cluster final when they have.
+    /// Asks all members to agree, and commits the cluster when they have.
     private void drive(Agreement proposed) throws IOException {
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
         List<Peer> others =
@@ -342,9 +343,9 @@ public final class Formation {
         }
     }
 
-    /// Answers another member's step.
+    /// Handles a formation request from another member.
     ///
-    /// @throws ConcordException.ConditionFailed when this member does not agree, with the reason
+    /// @throws ConcordException.ConditionFailed if this member does not agree, with the reason
     public synchronized byte[] answer(String from, JsonNode step) throws IOException {
         switch (step.path("do").asText()) {
             case "agree" -> agree(Agreement.read(step));
@@ -381,7 +382,7 @@ public final class Formation {
         agreement = proposed;
     }
 
-    /// Lets those who may have agreed to a proposal of this member forget it: it was not final.
+    /// Withdraws this member's uncommitted proposal from all members that may have agreed to it.
     private void takeBack(Agreement mine) {
         for (Peer peer : mine.members()) {
             if (!peer.id().equals(self.id())) {
@@ -423,7 +424,7 @@ public final class Formation {
                     self.id() + " has agreed to form another cluster");
         }
         if (now == null) {
-            // Without it the data directory would look like that of a member that began alone.
+            // Without this record the data directory would look like a standalone member's.
             Agreement added = new Agreement(cluster, from, List.of());
             disk.keepFormation(added.text());
             agreement = added;
@@ -436,7 +437,7 @@ public final class Formation {
         outcome.completeExceptionally(new ConcordException.OpenFailed(why));
     }
 
-    /// Ends the wait of a member that is closed.
+    /// Aborts [#await] because the member is closing.
     public void close() {
         fail("member " + self.id() + " was closed before it joined a cluster");
     }

@@ -6,15 +6,15 @@ import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.util.List;
 
-/// What a member says of itself to whoever asks.
+/// A member's description of itself, sent to any caller.
 ///
 /// @param node its name
 /// @param name `cluster.name`
-/// @param cluster the id of its cluster, empty while it has none
-/// @param agreed the id of a cluster that it has agreed to form, empty when there is none
+/// @param cluster the id of its cluster, or empty
+/// @param agreed the id of the cluster that it has agreed to form, or empty
 /// @param members the members of its cluster, as far as it knows
-/// @param membersAt the index of the log entry that says so, [#NOWHERE] when there is none
-/// @param capabilities what it can take
+/// @param membersAt the log index of that configuration, or [#NOWHERE]
+/// @param capabilities its capabilities
 public record Introduction(
         String node,
         String name,
@@ -27,12 +27,12 @@ public record Introduction(
     /// Before every log entry.
     public static final long NOWHERE = -1;
 
-    /// Keeps a copy.
+    /// Copies the list.
     public Introduction {
         members = List.copyOf(members);
     }
 
-    /// Of a member that does not say what it can take.
+    /// An introduction without reported capabilities.
     public Introduction(
             String node,
             String name,
@@ -43,7 +43,7 @@ public record Introduction(
         this(node, name, cluster, agreed, members, membersAt, Capabilities.UNSAID);
     }
 
-    /// The same, with what the member can take.
+    /// A copy with the given capabilities.
     public Introduction with(Capabilities told) {
         return new Introduction(node, name, cluster, agreed, members, membersAt, told);
     }
@@ -58,7 +58,7 @@ public record Introduction(
         return members.stream().anyMatch(peer -> peer.id().equals(id));
     }
 
-    /// The member itself, at the address that it names, or else at the one where it answered.
+    /// The member at its advertised address, or else at the address where it replied.
     Peer self(Endpoint answered) {
         return members.stream()
                 .filter(peer -> peer.id().equals(node))
@@ -66,7 +66,7 @@ public record Introduction(
                 .orElseGet(() -> new Peer(node, answered));
     }
 
-    /// As it is sent.
+    /// The wire form.
     public byte[] encoded() {
         ObjectNode object =
                 Json.object()
@@ -80,7 +80,7 @@ public record Introduction(
         return Json.bytes(object);
     }
 
-    /// What was sent.
+    /// Parses the wire form.
     public static Introduction read(byte[] bytes) {
         JsonNode object = Json.read(bytes);
         return new Introduction(

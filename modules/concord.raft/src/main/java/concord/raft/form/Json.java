@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// What members tell each other in JSON: rare, and good to read in a trace.
+/// JSON for infrequent messages between members, which keeps them readable in a network trace.
 public final class Json {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -26,9 +26,9 @@ public final class Json {
         return MAPPER.createObjectNode();
     }
 
-    /// The object that bytes hold.
+    /// Parses an object.
     ///
-    /// @throws ConcordException.Damaged when they hold none
+    /// @throws ConcordException.Damaged if the bytes are not a JSON object
     public static JsonNode read(byte[] bytes) {
         try {
             JsonNode node = MAPPER.readTree(bytes);

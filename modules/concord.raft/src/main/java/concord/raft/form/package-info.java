@@ -1,2 +1,2 @@
-/// How members that start apart become one cluster.
+/// Cluster formation: members that start independently agree on one cluster.
 package concord.raft.form;

@@ -15,27 +15,26 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.jspecify.annotations.Nullable;
 
-/// Sends to a follower as Ratis does, and tells it soon how far the log is committed. Ratis tells
-/// it with the next entry or heartbeat, and readers, writers and watchers there would wait for
-/// that.
+/// A log appender that propagates the commit index promptly. Ratis sends it only with the next
+/// entry or heartbeat, which would delay readers, writers and watchers on the follower.
 ///
-/// A follower that has forwarded something of its own clients is told at once. Any other is told
-/// when it has not heard anything for a moment: while entries come one after the other, each of
-/// them carries the news of the one before, and a message of its own would be half of all messages.
+/// A follower that has forwarded a client request is notified at once. Others are notified after a
+/// short idle time: in a stream of entries each one carries the commit of the previous one, and
+/// separate notifications would double the number of messages.
 ///
-/// Ratis takes an append for lost after a fixed time, and waits for the link where much is to be
-/// sent, without a heartbeat. A large entry on a slow link cost the leader its place, and was sent
-/// again behind itself. Here an append has the time that its size takes, and while much is under
-/// way only heartbeats go out, which have a connection of their own. See [UnderWay].
+/// Ratis considers an append lost after a fixed time, and sends no heartbeats while it waits for a
+/// congested link. A large entry on a slow link would cause an election and be resent behind
+/// itself. Here the timeout grows with the size, and while much data is in flight only heartbeats
+/// are sent, on their own connection. See [UnderWay].
 final class EagerAppender extends GrpcLogAppender {
 
     private static final long PATIENCE_NANOS = 10_000_000;
 
-    /// How long a connection is given to show that it works.
+    /// The minimum age of a connection before it may be replaced.
     private static final long CONNECTION_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// How long a part of a snapshot may take: on a slow link a follower that is sent one hears
-    /// nothing else meanwhile.
+    /// The timeout for a snapshot chunk: on a slow link the follower receives nothing else
+    /// meanwhile.
     private static final long SNAPSHOT_SILENCE_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
     private final Followers followers;
@@ -56,8 +55,8 @@ final class EagerAppender extends GrpcLogAppender {
         this.followers = followers;
     }
 
-    /// Sends until this member leads no more. Its streams end with it: a connection waits for
-    /// seconds for one that is left open, and closing the member with it.
+    /// Replicates until this member loses leadership, then cancels its streams. An open stream
+    /// would delay closing the connection, and thus the member, by seconds.
     @Override
     public void run() throws IOException {
         Context.CancellableContext streams = Context.ROOT.withCancellation();
@@ -69,18 +68,19 @@ final class EagerAppender extends GrpcLogAppender {
         }
     }
 
-    /// Whether the follower has answered lately, and since the connection to it was made or broke.
+    /// Whether the follower has replied recently, and since the connection was last opened or
+    /// broken.
     ///
-    /// @param silence how long ago lately may be
+    /// @param silence the maximum age of the reply
     boolean isHeard(Duration silence) {
         long answered = getFollower().getLastRpcResponseTime().elapsedTimeMs();
         long connected = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connectedNanos);
         return answered < Math.min(silence.toMillis(), connected);
     }
 
-    /// Called when the follower stands for election, so it does not hear this leader. When it has
-    /// not answered either, the connection is stuck: what is sent is lost although it looks whole,
-    /// and would be until TCP gives up, minutes later.
+    /// Called when the follower stands for election, which shows that it does not hear this leader.
+    /// If it has not replied either, the connection is stuck: it looks healthy but loses messages
+    /// until TCP gives up, minutes later.
     void standsForElection() {
         long limit =
                 isSendingSnapshot
@@ -103,8 +103,8 @@ final class EagerAppender extends GrpcLogAppender {
         return (MovingMembers) getServer().getRaftServer().getServerRpc();
     }
 
-    /// A heartbeat is due when it has something to tell. While entries are under way it would not
-    /// be believed: the follower may not have what it is told of.
+    /// Makes a heartbeat due when the commit index has advanced. Not while entries are in flight:
+    /// the follower may lack the committed entries and would ignore it.
     @Override
     public long getHeartbeatWaitTimeMs() {
         boolean hasNews =
@@ -115,9 +115,9 @@ final class EagerAppender extends GrpcLogAppender {
         return hasNews ? Math.min(usual, patienceMillis()) : usual;
     }
 
-    /// While something is under way a heartbeat does not name the last entry that was sent. Else it
-    /// does, and the follower asks for what it lacks: so what is lost is found, and what is only
-    /// slow is not sent twice.
+    /// While entries are in flight, a heartbeat omits the last sent index. Otherwise it includes
+    /// it, and the follower requests missing entries. So lost entries are detected, and slow ones
+    /// are not sent twice.
     @Override
     public boolean hasPendingDataRequests() {
         updateUnderWay();
@@ -125,20 +125,20 @@ final class EagerAppender extends GrpcLogAppender {
                 && !underWay.isOverdue(System.nanoTime());
     }
 
-    /// Ratis asks for the connection when it begins a stream, on the thread that sends, and when
-    /// one has broken, on that of the connection.
+    /// Ratis calls this on the sender thread when it opens a stream, and on the connection's thread
+    /// when a stream has failed.
     @Override
     public GrpcServicesImpl getServerRpc() {
         if (!Thread.currentThread().equals(sender)) {
             streamBroke = true;
             connectedNanos = System.nanoTime();
         }
-        // Ratis expects its own services, also while this is being made.
+        // Ratis expects its own implementation, also from the superclass constructor.
         return members().services();
     }
 
-    /// A leader that was elected while the follower was being removed finishes that, and Ratis has
-    /// it go on sending. Nobody could add a member of that name again.
+    /// A leader elected during the follower's removal completes the removal, but Ratis keeps its
+    /// appender running. That would prevent adding a member with the same name again.
     private boolean isRemoved() {
         return getServer().getRaftConf().getPeer(getFollowerId()) == null
                 && !getLeaderState().isFollowerBootstrapping(getFollower());
@@ -184,7 +184,7 @@ final class EagerAppender extends GrpcLogAppender {
         isSendingSnapshot = false;
         sender = Thread.currentThread();
         if (isRemoved()) {
-            getLeaderState().restart(this); // which ends it, for there is no such member
+            getLeaderState().restart(this); // stops this appender, as the member is gone
             return null;
         }
         boolean hasEnough = hasEnoughUnderWay();

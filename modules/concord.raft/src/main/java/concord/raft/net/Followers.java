@@ -5,25 +5,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/// What a leader knows of those that it sends to.
+/// The leader's view of its followers.
 public final class Followers {
 
-    /// How long a follower counts as one whose own clients wait. Longer than they think between two
-    /// calls, shorter than it matters.
+    /// How long a follower is assumed to have waiting clients: longer than their pause between two
+    /// calls, yet short enough to cost little.
     private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<String, EagerAppender> appenders = new ConcurrentHashMap<>();
     private final Map<String, Long> waiting = new ConcurrentHashMap<>();
 
-    /// Without followers.
+    /// Starts without followers.
     public Followers() {}
 
     void add(EagerAppender appender) {
         appenders.put(appender.getFollowerId().toString(), appender);
     }
 
-    /// A follower has asked something for a client of its own, who waits until it has applied what
-    /// the leader has.
+    /// Records that a follower forwarded a request, whose client waits for that follower to catch
+    /// up.
     public void waits(String id) {
         waiting.put(id, System.nanoTime());
     }
@@ -33,7 +33,7 @@ public final class Followers {
         return since != null && System.nanoTime() - since < WAITING_NANOS;
     }
 
-    /// A member asks for votes. Where this one leads, it looks after the connection to it.
+    /// Called when a member requests votes. A leader then checks its connection to that member.
     public void standsForElection(String id) {
         EagerAppender appender = appenders.get(id);
         if (appender != null && appender.isRunning()) {
@@ -41,11 +41,11 @@ public final class Followers {
         }
     }
 
-    /// How many entries a follower lacks; -1 when it does not answer, or this member does not send
-    /// to it.
+    /// A follower's lag in entries; -1 if it is unresponsive or this member does not replicate to
+    /// it.
     ///
-    /// @param committed the last index that is committed
-    /// @param silence after how long without a word it counts as one that does not answer
+    /// @param committed the commit index
+    /// @param silence the time after which a follower counts as unresponsive
     public long lag(String id, long committed, Duration silence) {
         EagerAppender appender = appenders.get(id);
         return appender != null && appender.isRunning() && appender.isHeard(silence)

@@ -13,15 +13,15 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.ExitUtils;
 
-/// Ratis' gRPC transport, which tells [Followers] of every follower that a leader sends to, and
-/// reaches members where [Addresses] has them.
+/// Ratis' gRPC transport, extended to register appenders with [Followers] and to resolve members
+/// through [Addresses].
 public final class GrpcTransport implements RpcType {
 
     private static final String FOLLOWERS = "concord.followers";
     private static final String ADDRESSES = "concord.addresses";
 
-    // Ratis ends the process when it cannot listen, and the class that does so also ends it when a
-    // thread of the application dies. Neither is a library's business.
+    // Ratis exits the process when it cannot listen, and also when any application thread dies. A
+    // library must do neither.
     static {
         Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
@@ -29,11 +29,10 @@ public final class GrpcTransport implements RpcType {
         Thread.setDefaultUncaughtExceptionHandler(own);
     }
 
-    /// Made by Ratis, by name.
+    /// Instantiated by Ratis, by class name.
     public GrpcTransport() {}
 
-    /// Has the transport that is made with these parameters tell of its followers and use the
-    /// addresses.
+    /// Passes the followers and addresses to the transport created with these parameters.
     public static void use(Parameters parameters, Followers followers, Addresses addresses) {
         parameters.put(FOLLOWERS, followers, Followers.class);
         parameters.put(ADDRESSES, addresses, Addresses.class);

@@ -18,13 +18,13 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 
-/// Lets gRPC connect to a member by its name, wherever [Addresses] has it at that time.
+/// Lets gRPC resolve a member's name to its current address in [Addresses].
 ///
-/// Ratis keeps the first address that it was told of a member for as long as it runs. So it is told
-/// a name of the form `concord-1:///n2`, which stays the same.
+/// Ratis keeps a member's first address for as long as it runs, so it is given a stable name of the
+/// form `concord-1:///n2` instead.
 final class MemberNames extends NameResolverProvider implements AutoCloseable {
 
-    /// gRPC has one table of schemes in a process, in which there may be several members.
+    /// gRPC has one scheme registry per process, and a process may run several members.
     private static final AtomicInteger MADE = new AtomicInteger();
 
     private static final int USUAL_PRIORITY = 5;
@@ -37,7 +37,7 @@ final class MemberNames extends NameResolverProvider implements AutoCloseable {
         NameResolverRegistry.getDefaultRegistry().register(this);
     }
 
-    /// What gRPC is to connect to for a member.
+    /// The gRPC target for a member.
     String target(String id) {
         return scheme + ":///" + id;
     }
@@ -47,7 +47,7 @@ final class MemberNames extends NameResolverProvider implements AutoCloseable {
         return true;
     }
 
-    /// Below that of DNS, so that addresses without a scheme stay what they are.
+    /// Lower than DNS, so that addresses without a scheme are unaffected.
     @Override
     protected int priority() {
         return USUAL_PRIORITY - 1;
@@ -68,8 +68,8 @@ final class MemberNames extends NameResolverProvider implements AutoCloseable {
         NameResolverRegistry.getDefaultRegistry().deregister(this);
     }
 
-    /// The resolver of one connection. A member that has moved is connected to anew, so the
-    /// authority, which a certificate has to name, is that of its address.
+    /// The resolver of one connection. A member that moves gets a new connection, so the authority,
+    /// which its certificate must match, is always its address.
     private final class Resolver extends NameResolver {
         private final String id;
         private final Args args;

@@ -22,8 +22,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 
-/// Ratis' gRPC services, which follow members that move: Ratis is given names instead of addresses,
-/// and a connection to where a member was is replaced.
+/// Wraps Ratis' gRPC services to support address changes: Ratis gets names instead of addresses,
+/// and connections to an old address are replaced.
 public final class MovingMembers implements GrpcServices {
 
     private final GrpcServicesImpl services;
@@ -36,12 +36,12 @@ public final class MovingMembers implements GrpcServices {
         this.names = new MemberNames(addresses);
     }
 
-    /// What Ratis' appenders work with.
+    /// The wrapped services, which Ratis' appenders need.
     GrpcServicesImpl services() {
         return services;
     }
 
-    /// Called with every configuration that is in the log, also with one that is there again.
+    /// Called for every configuration in the log, including repeated ones.
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
         peers.forEach(each -> Peer.of(each).ifPresent(this::add));
@@ -60,16 +60,16 @@ public final class MovingMembers implements GrpcServices {
         }
     }
 
-    /// A member has said where it is, and was reached there.
+    /// Records an address that a member announced and that was verified.
     public void told(Peer peer) {
         if (addresses.told(peer)) {
             reconnect(peer.id());
         }
     }
 
-    /// Replaces the connection to a member, which has moved or seems to be stuck: what a cut
-    /// network has swallowed TCP sends again in ever longer intervals, up to minutes. Closing the
-    /// old one may take seconds; nothing waits for it.
+    /// Replaces the connection to a member that has moved or seems stuck: after a partition TCP
+    /// retransmits at growing intervals, up to minutes. Closing the old connection can take
+    /// seconds, so it runs in the background.
     public void reconnect(String id) {
         Thread.startVirtualThread(() -> services.getProxies().resetProxy(RaftPeerId.valueOf(id)));
     }

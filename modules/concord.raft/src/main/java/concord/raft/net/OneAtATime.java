@@ -8,17 +8,17 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
-/// Lets Ratis take in one request of Raft at a time: an append, a vote, a part of a snapshot.
+/// Passes Raft requests (appends, votes, snapshot chunks) to Ratis one at a time.
 ///
-/// A follower looks at the term of an append first and writes its entries later, and Ratis holds no
-/// lock in between. A vote for a new leader, and what that leader appends, may come just then. The
-/// late entries of the old leader would take the place of what is committed. What an append waits
-/// for on the disk is not waited for here.
+/// A follower checks an append's term first and writes its entries later, and Ratis holds no lock
+/// in between. A vote for a new leader and that leader's entries can arrive in this gap, and the
+/// old leader's late entries would then overwrite committed ones. The lock is not held while an
+/// append waits for the disk.
 public final class OneAtATime implements ServerInterceptor {
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    /// For all connections of one member.
+    /// One instance serves all connections of a member.
     public OneAtATime() {}
 
     @Override
@@ -37,7 +37,7 @@ public final class OneAtATime implements ServerInterceptor {
             super(listener);
         }
 
-        /// Here streams of requests are taken in,
+        /// Streaming requests are handled here.
         @Override
         public void onMessage(I message) {
             lock.lock();
@@ -48,7 +48,7 @@ public final class OneAtATime implements ServerInterceptor {
             }
         }
 
-        /// and here single ones.
+        /// Unary requests are handled here.
         @Override
         public void onHalfClose() {
             lock.lock();

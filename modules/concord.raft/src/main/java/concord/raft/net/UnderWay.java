@@ -4,19 +4,19 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/// The entries that were sent to a follower and are not confirmed.
+/// The entries sent to a follower and not yet acknowledged.
 ///
-/// Not thread-safe: it belongs to the thread that sends.
+/// Not thread-safe: confined to the sender thread.
 final class UnderWay {
 
-    /// Links slower than this, in bytes a second, do not carry a cluster: 2 Mbit/s.
+    /// The slowest supported link, in bytes per second: 2 Mbit/s.
     private static final long SLOWEST_LINK = 256 << 10;
 
-    /// How long a follower may take beside the time that the link takes.
+    /// The time allowed for a follower's reply, on top of the transfer time.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /// With so much under way nothing follows: what waits for a slow link keeps heartbeats waiting,
-    /// and the follower would stand for election.
+    /// Sending pauses at this many bytes in flight: a backlog on a slow link delays heartbeats, and
+    /// the follower would stand for election.
     private static final long ENOUGH_BYTES = 1 << 20;
 
     private record Sent(long last, long bytes) {}
@@ -26,7 +26,7 @@ final class UnderWay {
     private long newest;
     private boolean isRepeated;
 
-    /// Entries were sent.
+    /// Records sent entries.
     ///
     /// @param last the index of the last of them
     void add(long last, long length, long nanoTime) {
@@ -35,10 +35,10 @@ final class UnderWay {
         newest = nanoTime;
     }
 
-    /// Forgets what has arrived, and what is to be sent again.
+    /// Drops entries that were acknowledged or are to be resent.
     ///
-    /// @param match the last index that the follower has confirmed
-    /// @param next the index that is to be sent next
+    /// @param match the last index that the follower has acknowledged
+    /// @param next the next index to send
     void update(long match, long next) {
         while (!sent.isEmpty() && sent.getFirst().last() <= match) {
             bytes -= sent.removeFirst().bytes();
@@ -50,7 +50,7 @@ final class UnderWay {
         }
     }
 
-    /// Forgets all: the connection has.
+    /// Drops all entries, because the connection has lost them.
     void clear() {
         sent.clear();
         bytes = 0;
@@ -65,13 +65,13 @@ final class UnderWay {
         return bytes >= ENOUGH_BYTES;
     }
 
-    /// Whether even a slow link would have carried it by now, so that it has to be lost.
+    /// Whether even the slowest link would have delivered the entries by now, so they must be lost.
     boolean isOverdue(long nanoTime) {
         long limit = ANSWER_NANOS + TimeUnit.SECONDS.toNanos(bytes) / SLOWEST_LINK;
         return !sent.isEmpty() && nanoTime - newest > limit;
     }
 
-    /// Whether what was lost was sent again, and is lost again: the connection carries nothing.
+    /// Whether resent entries are overdue too, which means that the connection delivers nothing.
     boolean isStuck(long nanoTime) {
         return isRepeated && isOverdue(nanoTime);
     }

@@ -1,2 +1,2 @@
-/// The transport between members: Ratis' own gRPC, with an eye on its followers.
+/// The transport between members: Ratis' gRPC, extended to track followers and address changes.
 package concord.raft.net;

@@ -9,11 +9,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses messages of Raft that are for another member.
+/// Rejects Raft messages addressed to another member.
 ///
-/// Addresses are given to others when machines are replaced, so a leader may send what is for one
-/// member to where another one is now. Ratis would take the entries, and the leader would count one
-/// disk for two.
+/// Addresses are reused when machines are replaced, so one member may receive another's entries.
+/// Ratis would accept them, and the leader would count one disk twice.
 public final class Addressee implements ServerInterceptor {
 
     private final String node;

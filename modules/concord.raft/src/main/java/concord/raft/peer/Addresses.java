@@ -5,24 +5,23 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Where this member reaches the others: where the configuration of the cluster has them, or where
-/// one has said itself to be since.
+/// The current addresses of the other members: from the cluster configuration, or from a later
+/// announcement.
 ///
-/// The second is for members that have moved while there is no leader, which alone can change the
-/// configuration. What one has said counts until the configuration has another address than the one
-/// that it had then.
+/// Announcements cover members that move while there is no leader to change the configuration. An
+/// announced address stays valid until the member's configured address changes.
 public final class Addresses {
 
     private record Place(Endpoint configured, Endpoint now) {}
 
     private final Map<String, Place> places = new ConcurrentHashMap<>();
 
-    /// Without addresses.
+    /// Starts without addresses.
     public Addresses() {}
 
-    /// The configuration has a member at an address. It may say so again and again.
+    /// Records a member's configured address. Repeated calls have no effect.
     ///
-    /// @return whether the member is reached elsewhere than before
+    /// @return whether the member's current address changed
     public synchronized boolean configured(Peer peer) {
         Endpoint address = peer.address();
         @Nullable Place before = places.get(peer.id());
@@ -33,9 +32,9 @@ public final class Addresses {
         return before != null && !before.now.equals(address);
     }
 
-    /// A member has said where it is, and was reached there.
+    /// Records an address that a member announced and that was verified.
     ///
-    /// @return whether that is elsewhere than before
+    /// @return whether the member's current address changed
     public synchronized boolean told(Peer peer) {
         @Nullable Place before = places.get(peer.id());
         Endpoint configured = before == null ? peer.address() : before.configured;
@@ -43,7 +42,7 @@ public final class Addresses {
         return before != null && !before.now.equals(peer.address());
     }
 
-    /// Where a member is reached; empty when it is not known.
+    /// A member's current address, if known.
     public Optional<Endpoint> of(String id) {
         return Optional.ofNullable(places.get(id)).map(Place::now);
     }

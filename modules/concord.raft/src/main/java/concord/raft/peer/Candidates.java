@@ -8,12 +8,12 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
-/// Hears which members ask for a vote: those are the ones that hear no leader.
+/// Reports the members that request votes, which shows that they do not hear a leader.
 public final class Candidates implements ServerInterceptor {
 
     private final Consumer<String> heard;
 
-    /// @param heard is told the name of each, and does not block
+    /// @param heard receives each candidate's name; must not block
     public Candidates(Consumer<String> heard) {
         this.heard = heard;
     }

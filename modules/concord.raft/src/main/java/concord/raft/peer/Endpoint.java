@@ -5,10 +5,10 @@ import java.net.InetAddress;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Where a member is reached: `10.0.0.1:7000`, `[::1]:7000` or `one.example.com:7000`.
+/// A member's address: `10.0.0.1:7000`, `[::1]:7000` or `one.example.com:7000`.
 ///
-/// Two texts of the same address are equal: names are in lower case, IPv6 is in the form of RFC
-/// 5952. Nothing is looked up.
+/// Different spellings of an address are equal: names are lowercased and IPv6 follows RFC 5952.
+/// Names are not resolved.
 ///
 /// @param host a name or an address, IPv6 without brackets
 /// @param port 1 to 65535
@@ -16,7 +16,7 @@ public record Endpoint(String host, int port) {
 
     private static final Pattern NUMBERS = Pattern.compile("[0-9.]+");
 
-    /// What `java.net.URI` takes for a host; Ratis reads addresses by it.
+    /// The host syntax of `java.net.URI`, with which Ratis parses addresses.
     private static final Pattern NAME =
             Pattern.compile(
                     "([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)*[a-z]([a-z0-9-]*[a-z0-9])?\\.?",
@@ -24,9 +24,9 @@ public record Endpoint(String host, int port) {
 
     private static final int MAX_NAME = 253;
 
-    /// Puts the host into its one form.
+    /// Canonicalizes the host.
     ///
-    /// @throws ConcordException.InvalidRequest when there can be no such host or port
+    /// @throws ConcordException.InvalidRequest if the host or port is invalid
     public Endpoint {
         if (port < 1 || port > 65_535) {
             throw new ConcordException.InvalidRequest(
@@ -35,10 +35,10 @@ public record Endpoint(String host, int port) {
         host = canonical(host);
     }
 
-    /// The endpoint of a text.
+    /// Parses an endpoint.
     ///
-    /// @param setting the setting that has it, for the message
-    /// @throws ConcordException.InvalidRequest when it is not `host:port`
+    /// @param setting the source of the text, for error messages
+    /// @throws ConcordException.InvalidRequest if it is not `host:port`
     public static Endpoint parse(String setting, String text) {
         String stripped = text.strip();
         int colon = stripped.lastIndexOf(':');
@@ -63,16 +63,14 @@ public record Endpoint(String host, int port) {
         }
     }
 
-    /// The endpoint of an address that was looked up. An interface that is noted with it is
-    /// dropped.
+    /// The endpoint of a resolved address, without its interface scope.
     public static Endpoint of(InetAddress address, int port) {
         String host = address.getHostAddress();
         int interfaceName = host.indexOf('%');
         return new Endpoint(interfaceName < 0 ? host : host.substring(0, interfaceName), port);
     }
 
-    /// Whether the host is `0.0.0.0` or `::`: all addresses of a machine to listen on, and none to
-    /// connect to.
+    /// Whether the host is `0.0.0.0` or `::`, which is valid for listening but not for connecting.
     public boolean isWildcard() {
         return host.equals("0.0.0.0") || host.equals("::");
     }
@@ -108,7 +106,7 @@ public record Endpoint(String host, int port) {
                 return InetAddress.ofLiteral(host).getHostAddress();
             }
         } catch (IllegalArgumentException e) {
-            // refused below, with what is allowed
+            // rejected below, with the expected format
         }
         throw new ConcordException.InvalidRequest(
                 "host '" + host + "' is not an IPv4 address, which is four numbers up to 255");

@@ -6,15 +6,15 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ShortBuffer;
 
-/// The one text of an IPv6 address (RFC 5952): lower case, no leading zeros, the longest run of two
-/// or more zero groups as `::`.
+/// The canonical text of an IPv6 address (RFC 5952): lower case, no leading zeros, the longest run
+/// of two or more zero groups as `::`.
 final class Ipv6 {
 
     private static final int GROUPS = 8;
 
     private Ipv6() {}
 
-    /// An address that only carries an IPv4 one (`::ffff:10.0.0.1`) becomes that.
+    /// An IPv4-mapped address (`::ffff:10.0.0.1`) becomes plain IPv4.
     static String canonical(String text) {
         if (text.contains("%")) {
             throw new ConcordException.InvalidRequest(

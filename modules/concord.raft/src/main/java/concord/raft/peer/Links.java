@@ -20,23 +20,22 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/// This member's connections to others.
+/// This member's connections to the others.
 ///
-/// A connection that does not answer is replaced after a second: what TCP has not got through a cut
-/// network it tries again in longer and longer intervals, and a cluster has to serve when the
-/// network does.
+/// An unresponsive connection is replaced after a second: after a partition TCP retransmits at
+/// growing intervals, and the cluster must recover as soon as the network does.
 public final class Links implements AutoCloseable {
 
     private static final long REPLACE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Link(ManagedChannel channel, long madeNanos) {}
 
-    /// Entries on their way to a leader.
+    /// A stream of entries to the leader.
     public interface EntryStream {
 
-        /// Sends an entry; it may be lost. Does not block.
+        /// Sends an entry, which may be lost. Does not block.
         ///
-        /// @param traces what the leader may tell of it is a part of
+        /// @param traces the traces to which the leader adds its spans
         void send(byte[] entry, List<TraceContext> traces);
 
         /// Ends the stream.
@@ -52,7 +51,7 @@ public final class Links implements AutoCloseable {
 
     /// @param node this member's name
     /// @param cluster the id of its cluster, empty while it has none
-    /// @param tls how to encrypt, null for not at all
+    /// @param tls the TLS context, or null for plaintext
     public Links(
             String node, Supplier<String> cluster, @Nullable SslContext tls, int messageMaxBytes) {
         this.node = node;
@@ -61,9 +60,9 @@ public final class Links implements AutoCloseable {
         this.messageMaxBytes = messageMaxBytes;
     }
 
-    /// Asks another member.
+    /// Sends a request to another member.
     ///
-    /// @return its answer, or a failure with what it said or what happened
+    /// @return its reply, or a failure with the remote or transport error
     public CompletableFuture<byte[]> ask(
             Endpoint to, PeerCall call, byte[] content, Duration limit) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -99,7 +98,7 @@ public final class Links implements AutoCloseable {
         return answer;
     }
 
-    /// Asks a member for its term. Nobody else at its address answers that.
+    /// Asks a member for its term. A different member at that address rejects the request.
     public CompletableFuture<Long> term(Peer of, Duration limit) {
         return ask(of.address(), PeerCall.TERM, of.id().getBytes(StandardCharsets.UTF_8), limit)
                 .thenApply(answer -> ByteBuffer.wrap(answer).getLong());

@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The members named by `cluster.members`, in its order: `n1@10.0.0.1:7000,n2@[::1]:7001`.
+/// The members listed in `cluster.members`, in order: `n1@10.0.0.1:7000,n2@[::1]:7001`.
 ///
-/// One to seven: of more, every write would wait for more disks than help anyone.
+/// One to seven: with more, every write would wait for more disks at no practical benefit.
 public final class MemberList {
 
-    /// A comma, or a line each.
+    /// Entries are separated by commas or whitespace.
     private static final String BETWEEN = "\\s*,\\s*|\\s+";
 
     private static final Pattern LAST_COMMA = Pattern.compile("\\s*,$");
 
-    /// The most members of a cluster.
+    /// The maximum cluster size.
     public static final int MAX_MEMBERS = 7;
 
     private static final String SETTING = "cluster.members";
@@ -31,10 +31,10 @@ public final class MemberList {
         this.peers = List.copyOf(peers);
     }
 
-    /// The members of a text.
+    /// Parses a member list.
     ///
-    /// @throws ConcordException.InvalidRequest when it names none, too many, one twice, two at one
-    ///   address, or an entry is not `id@host:port`
+    /// @throws ConcordException.InvalidRequest if it is empty or too long, repeats an id or an
+    ///   address, or has an entry that is not `id@host:port`
     public static MemberList parse(String text) {
         List<Peer> peers = new ArrayList<>();
         for (String entry : LAST_COMMA.matcher(text.strip()).replaceFirst("").split(BETWEEN, -1)) {
@@ -104,14 +104,14 @@ public final class MemberList {
         return peers;
     }
 
-    /// The member of an id, when it is named.
+    /// The member with this id, if listed.
     public Optional<Peer> find(String id) {
         return peers.stream().filter(peer -> peer.id().equals(id)).findFirst();
     }
 
-    /// The member that this one is.
+    /// This member's own entry.
     ///
-    /// @throws ConcordException.InvalidRequest when the list does not name it
+    /// @throws ConcordException.InvalidRequest if it is not listed
     public Peer self(String nodeId) {
         return find(nodeId)
                 .orElseThrow(() ->

@@ -5,14 +5,14 @@ import concord.core.Settings;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 
-/// A member as the others know it.
+/// A member's identity in the cluster.
 ///
 /// @param id its `node.id`
-/// @param address where the others reach it
+/// @param address its advertised address
 public record Peer(String id, Endpoint address) {
 
-    /// @throws ConcordException.InvalidRequest when the id cannot be a `node.id`, or nobody can
-    ///   connect to the address
+    /// @throws ConcordException.InvalidRequest if the id is not a valid `node.id`, or the address
+    ///   is a wildcard
     public Peer {
         if (!isId(id)) {
             throw new ConcordException.InvalidRequest(
@@ -29,7 +29,7 @@ public record Peer(String id, Endpoint address) {
         }
     }
 
-    /// A member as Raft's configuration has it; empty when it has no address.
+    /// Converts a peer of Ratis' configuration; empty if it has no address.
     public static Optional<Peer> of(RaftPeer peer) {
         String address = peer.getAddress();
         return address == null || address.isEmpty()

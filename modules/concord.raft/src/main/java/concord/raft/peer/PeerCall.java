@@ -6,28 +6,28 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
-/// What one member asks another, beside what Ratis does; carried by the same gRPC server.
+/// Concord's own RPCs between members, served by the same gRPC server as Ratis' RPCs.
 public enum PeerCall {
-    /// Who are you, and in which cluster? Answered by everybody who listens.
+    /// Returns the member's identity and cluster. Served to any caller.
     HELLO,
-    /// A step in the forming of a cluster.
+    /// A step of cluster formation.
     FORM,
-    /// Which term are you in? Half of a read barrier's round.
+    /// Returns the member's term, for a read barrier's quorum check.
     TERM,
-    /// How far has a read here to see, which began now? Asked of the leader.
+    /// Returns the index that a read starting now must see. Sent to the leader.
     READ_INDEX,
-    /// What is log time now? Asked of the leader, and by one who is about to lead of all.
+    /// Returns the log time. Sent to the leader, or by a newly elected leader to all members.
     CLOCK,
-    /// Show or change the members. Asked of the leader.
+    /// Lists or changes the members. Sent to the leader.
     MANAGE,
-    /// What is the hash of your state at an index?
+    /// Returns the hash of the member's state at an index.
     STATE_HASH,
-    /// Entries for the log, as a stream. Asked of the leader.
+    /// Streams log entries to the leader.
     PROPOSE;
 
     static final String SERVICE = "concord.Peers";
 
-    @SuppressWarnings("ImmutableEnumChecker") // it is, and does not say so
+    @SuppressWarnings("ImmutableEnumChecker") // immutable, but not annotated as such
     private final MethodDescriptor<byte[], byte[]> method;
 
     PeerCall() {

@@ -9,30 +9,29 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
-/// The member's side of what others ask it.
+/// The server side of each [PeerCall].
 public final class PeerService {
 
-    /// Answers what others ask.
+    /// Handles requests from other members.
     public interface Answers {
 
-        /// Answers a call. A failure is told to the caller as a refusal with its message. Does not
-        /// block.
+        /// Handles a call without blocking. A failure is returned to the caller with its message.
         CompletionStage<byte[]> answer(PeerCall call, Request request);
 
-        /// Takes an entry for the log, in the order in which its sender made them.
+        /// Accepts a forwarded entry. Called in the sender's order.
         ///
-        /// @param broken called when it will not be committed, or nobody knows
+        /// @param broken called if the entry failed or its outcome is unknown
         void propose(Request entry, Consumer<Throwable> broken);
     }
 
     private final Answers answers;
 
-    /// A service whose calls are answered so.
+    /// Creates a service that delegates to the handler.
     public PeerService(Answers answers) {
         this.answers = answers;
     }
 
-    /// As gRPC wants it.
+    /// The gRPC service definition.
     public ServerServiceDefinition definition() {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(PeerCall.SERVICE);
         for (PeerCall call : PeerCall.values()) {
@@ -71,8 +70,8 @@ public final class PeerService {
         return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
     }
 
-    /// The entries of one member. The first one that fails ends the stream: its sender begins anew
-    /// with all that he does not know of.
+    /// One member's entry stream. The first failure closes it, and the sender resends all
+    /// unconfirmed entries.
     private final class Entries implements StreamObserver<byte[]> {
         private final StreamObserver<byte[]> back;
         private boolean ended;
@@ -84,7 +83,7 @@ public final class PeerService {
         @Override
         public void onNext(byte[] entry) {
             if (hasEnded()) {
-                return; // one that follows a refused one comes again after it
+                return; // entries after a rejected one are resent with it
             }
             try {
                 answers.propose(Request.read(entry), this::end);

@@ -9,12 +9,12 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
-/// What stands at the head of every message of Raft: from which member to which.
+/// Reads the header of a Raft message, which names its sender and recipient.
 final class RaftHead {
 
     private RaftHead() {}
 
-    /// The head of a message; null when it is none of Raft.
+    /// The header, or null if this is not a Raft message.
     static @Nullable RaftRpcRequestProto of(Object message) {
         return switch (message) {
             case AppendEntriesRequestProto m -> m.getServerRequest();
@@ -26,12 +26,12 @@ final class RaftHead {
         };
     }
 
-    /// The member that has sent it.
+    /// The sender.
     static String from(RaftRpcRequestProto head) {
         return RaftPeerId.valueOf(head.getRequestorId()).toString();
     }
 
-    /// The member that it is for.
+    /// The recipient.
     static String to(RaftRpcRequestProto head) {
         return RaftPeerId.valueOf(head.getReplyId()).toString();
     }

@@ -5,27 +5,26 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// An entry that the leader does not take, however often it is sent. Told on the stream that it
-/// came on, which then ends as it does when something else happens to an entry; older members do
-/// not listen there.
+/// The leader's permanent rejection of an entry. It is sent on the entry's stream, which then
+/// closes as for any other failure, because older members ignore replies on that stream.
 public final class RefusedEntry extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient Origin origin;
 
-    /// @param origin which entry it is
-    /// @param message what it has, and why that is too much
+    /// @param origin identifies the entry
+    /// @param message its size and the limit that it exceeds
     public RefusedEntry(Origin origin, String message) {
         super(message);
         this.origin = origin;
     }
 
-    /// Which entry it is.
+    /// Identifies the entry.
     public Origin origin() {
         return origin;
     }
 
-    /// The one among the causes of a failure, if there is one.
+    /// Finds a rejection among the causes of a failure.
     public static Optional<RefusedEntry> in(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof RefusedEntry entry) {
@@ -44,7 +43,7 @@ public final class RefusedEntry extends RuntimeException {
                 .array();
     }
 
-    /// @param node the member that the entry is of
+    /// @param node the member that proposed the entry
     static RefusedEntry read(String node, byte[] encoded) {
         ByteBuffer message = ByteBuffer.wrap(encoded);
         Origin origin = new Origin(node, message.getLong(), message.getLong());

@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A message to another member: who sends it, in which cluster, and what. It may name the traces
-/// that it is a part of; where it names none, nothing of that is sent.
+/// A message to another member: sender, cluster id, content and optional trace contexts, which take
+/// no space when absent.
 public final class Request {
 
-    /// The highest bit of the length of the sender's name says that traces follow. Names are short.
+    /// The top bit of the sender name's length signals that traces follow. Names never need it.
     private static final int HAS_TRACES = 0x80;
 
     private static final int LENGTH = 0x7f;
 
-    /// More than these, of one batch, are not sent.
+    /// The maximum number of trace contexts sent per batch.
     private static final int TRACES_MAX = 64;
 
     private final String from;
@@ -45,12 +45,12 @@ public final class Request {
         return cluster;
     }
 
-    /// The traces that it is a part of, without what vendors add to them.
+    /// The trace contexts, without vendor state.
     public List<TraceContext> traces() {
         return traces;
     }
 
-    /// What it says, depending on the [PeerCall].
+    /// The payload, whose format depends on the [PeerCall].
     public byte[] content() {
         return content;
     }
@@ -84,7 +84,7 @@ public final class Request {
         return message.put(content).array();
     }
 
-    /// @throws java.nio.BufferUnderflowException when it is no such message
+    /// @throws java.nio.BufferUnderflowException if the message is malformed
     static Request read(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         int first = in.get();

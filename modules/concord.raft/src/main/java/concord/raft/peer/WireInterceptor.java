@@ -11,8 +11,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/// Puts a test's wires between members: every message that comes in, and every answer that goes
-/// out, passes them.
+/// Passes every incoming message and outgoing reply through a test's simulated network.
 public final class WireInterceptor implements ServerInterceptor {
 
     private final String node;
@@ -31,7 +30,7 @@ public final class WireInterceptor implements ServerInterceptor {
         return new Forward<>(next.startCall(backward, headers), backward);
     }
 
-    /// Who sent a message, or an empty text when it does not say.
+    /// The sender of a message, or empty if it names none.
     private static String sender(Object message) {
         if (message instanceof byte[] bytes) {
             return Request.read(bytes).from();

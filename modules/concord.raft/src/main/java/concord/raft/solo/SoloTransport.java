@@ -18,11 +18,11 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
-/// The transport of a cluster of one: no socket, no thread, nobody to talk to. An application that
-/// embeds a single member opens no port, and two of them on one machine cannot collide.
+/// The transport of a standalone member, without sockets or threads. An application that embeds a
+/// single member opens no port, so two on one machine cannot collide.
 public final class SoloTransport implements RpcType {
 
-    /// Made by Ratis, by name.
+    /// Instantiated by Ratis, by class name.
     public SoloTransport() {}
 
     @Override

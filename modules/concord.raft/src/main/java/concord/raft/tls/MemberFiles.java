@@ -9,18 +9,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The files of mutual TLS between members: `raft.tls.cert`, `raft.tls.key` and `raft.tls.ca`.
+/// The files for mutual TLS between members: `raft.tls.cert`, `raft.tls.key` and `raft.tls.ca`.
 ///
-/// A certificate has to name, as alternative names, every host and address at which other members
-/// reach this one. When it limits its usage, it must allow both that of a server and of a client.
+/// A certificate's subject alternative names must include every host and address at which others
+/// reach this member. If it restricts its usage, it must allow both server and client
+/// authentication.
 public final class MemberFiles {
 
     private MemberFiles() {}
 
-    /// The files of the three settings, where an empty path is none.
+    /// The files of the three settings; an empty path means unset.
     ///
-    /// @return empty when none is set
-    /// @throws ConcordException.InvalidRequest when some are set and others are not
+    /// @return empty if none is set
+    /// @throws ConcordException.InvalidRequest if only some are set
     public static Optional<TlsFiles> of(Path certificate, Path key, Path authority) {
         TlsFile first = new TlsFile("raft.tls.cert", certificate);
         TlsFile second = new TlsFile("raft.tls.key", key);

@@ -8,11 +8,11 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 
-/// TLS between members, in which both sides show a certificate.
+/// Mutual TLS between members.
 ///
-/// Files that change are read anew at the next handshake; connections that exist go on as they are.
-/// So a certificate is replaced before it expires, and an authority by a file with the old and the
-/// new one for a while, without a restart.
+/// Changed files are reloaded at the next handshake; existing connections are unaffected. So
+/// certificates can be rotated without a restart, and so can the authority, by listing both the old
+/// and the new one for a while.
 public final class MutualTls {
 
     private final X509ExtendedKeyManager keyManager;
@@ -23,10 +23,10 @@ public final class MutualTls {
         this.trustManager = files.trustManager();
     }
 
-    /// Reads the files. What others will not accept, such as a certificate that has expired, is a
-    /// warning in the log.
+    /// Reads the files. Logs a warning for problems that peers will reject, such as an expired
+    /// certificate.
     ///
-    /// @throws ConcordException.OpenFailed when a file cannot be used; says which and what to do
+    /// @throws ConcordException.OpenFailed if a file is unusable, naming it and the fix
     public static MutualTls open(TlsFiles files, Surroundings surroundings) {
         return open(files, surroundings, System.getLogger("concord.raft"));
     }
@@ -35,12 +35,12 @@ public final class MutualTls {
         return new MutualTls(new ReloadingFiles(files, surroundings, log));
     }
 
-    /// Shows this member's certificate.
+    /// Presents this member's certificate.
     public X509ExtendedKeyManager keyManager() {
         return keyManager;
     }
 
-    /// Decides on those of others.
+    /// Verifies the certificates of other members.
     public X509ExtendedTrustManager trustManager() {
         return trustManager;
     }
