@@ -34,13 +34,14 @@ class BackupCommandsTest {
             assertTrue(concord.run("backup", "list").ok().contains(name + "  1         1"));
             String list = concord.run("backup", "list", "-o", "json").ok();
             assertTrue(list.startsWith("{\"backups\":[{\"name\":\"" + name + "\""), list);
-            assertTrue(concord.run("backup", "verify", name).ok().startsWith("whole: revision 1,"));
+            assertTrue(
+                    concord.run("backup", "verify", name).ok().startsWith("intact: revision 1,"));
             concord.member().store().put("a", Value.of(2));
             assertEquals(
                     "restored: 1 keys, now at revision 3",
                     concord.run("backup", "restore", name, "--force").ok());
             assertEquals(Value.of(1), concord.member().store().get("a").orElseThrow().value());
-            assertEquals("none is old enough", concord.run("backup", "cleanup").ok());
+            assertEquals("no backups to delete", concord.run("backup", "cleanup").ok());
             concord.run("backup", "cleanup", "--keep-count", "1").refused();
             String[] all = {"backup", "cleanup", "--keep-count", "0", "--keep-days", "0"};
             assertTrue(concord.run(all).ok().contains(name));

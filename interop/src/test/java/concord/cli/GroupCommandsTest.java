@@ -154,7 +154,7 @@ class GroupCommandsTest {
             concord.with("CONCORD_TOKEN_FILE", "root-token");
 
             assertEquals(
-                    "role apps is set",
+                    "saved role apps",
                     concord.run(
                                     "role",
                                     "put",
@@ -192,7 +192,7 @@ class GroupCommandsTest {
             String revoked = concord.run("token", "revoke", second).ok();
             assertTrue(revoked.matches("revoked [0-9a-f]{16}"), revoked);
             concord.run("get", "app/1", "--token", second).failed();
-            assertEquals("role apps is gone", concord.run("role", "delete", "apps").ok());
+            assertEquals("deleted role apps", concord.run("role", "delete", "apps").ok());
             concord.run("role", "delete", "apps").failed();
             concord.run("role", "show", "apps").failed();
         }
@@ -206,7 +206,7 @@ class GroupCommandsTest {
             assertTrue(
                     concord.run("role", "put", "a", "--grant", "fly:a/")
                             .refused()
-                            .contains("'fly' is no permission"));
+                            .contains("unknown permission 'fly'"));
             assertTrue(
                     concord.run("role", "put", "a", "--grant", "read").refused().contains("read:"));
             concord.run("role", "put", "admin", "--grant", "read:").refused();
@@ -223,7 +223,7 @@ class GroupCommandsTest {
             concord.run("put", "a", "{\"n\":1,\"role\":\"x\"}").ok();
             concord.run("put", "b", "{\"n\":2,\"role\":\"5\"}").ok();
 
-            assertEquals("index by-n is there", concord.run("index", "create", "by-n", "/n").ok());
+            assertEquals("created index by-n", concord.run("index", "create", "by-n", "/n").ok());
             concord.run("index", "create", "by-role", "/role", "--unique").ok();
             assertEquals(
                     "NAME     POINTER  UNIQUE\nby-n     /n       no\nby-role  /role    yes",
@@ -241,7 +241,7 @@ class GroupCommandsTest {
             assertTrue(concord.run("index", "lookup", "none", "1").failed().contains("none"));
             assertTrue(concord.run("put", "c", "{\"role\":\"x\"}").failed().contains("by-role"));
             concord.run("index", "create", "bad", "role").refused();
-            assertEquals("index by-n is gone", concord.run("index", "drop", "by-n").ok());
+            assertEquals("dropped index by-n", concord.run("index", "drop", "by-n").ok());
             concord.run("index", "drop", "by-n").failed();
         }
     }
@@ -258,14 +258,14 @@ class GroupCommandsTest {
                     concord.run("lease", "show", id, "-o", "json")
                             .ok()
                             .endsWith("\"keys\":[{\"key\":\"k\"}]}"));
-            assertTrue(concord.run("lease", "keep-alive", id).ok().startsWith("lives until "));
+            assertTrue(concord.run("lease", "keep-alive", id).ok().startsWith("expires at "));
             assertEquals("revoked " + id, concord.run("lease", "revoke", id).ok());
             concord.run("get", "k").failed();
             concord.run("lease", "show", id).failed();
             concord.run("lease", "revoke", id).failed();
             concord.run("lease", "keep-alive", id).failed();
             assertTrue(concord.run("lease", "show", "x").refused().contains("whole number"));
-            assertTrue(concord.run("lease", "grant", "x").refused().contains("must be a time"));
+            assertTrue(concord.run("lease", "grant", "x").refused().contains("must be a duration"));
         }
     }
 

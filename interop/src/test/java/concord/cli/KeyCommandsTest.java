@@ -115,11 +115,11 @@ class KeyCommandsTest {
 
     @Test
     void a_put_needs_one_value() {
-        assertTrue(concord.run("put", "k").refused().contains("there is no value"));
+        assertTrue(concord.run("put", "k").refused().contains("missing value"));
         assertTrue(concord.run("put", "k", "v", "--file", "f").refused().contains("not both"));
         assertTrue(concord.run("put").refused().contains("Missing required parameter"));
         assertEquals(
-                "concord: there is no file " + directory.resolve("missing"),
+                "concord: no such file: " + directory.resolve("missing"),
                 concord.run("put", "k", "--file", "missing").failed());
     }
 
@@ -140,7 +140,7 @@ class KeyCommandsTest {
         assertTrue(
                 concord.run("put", "k", "1", "--if-absent", "--if-version", "1")
                         .refused()
-                        .contains("do not go together"));
+                        .contains("are mutually exclusive"));
         assertTrue(concord.run("delete", "k", "--if-value", "4").failed().contains("condition"));
         concord.run("delete", "k", "--if-value", "5").ok();
         assertTrue(concord.run("delete", "k", "--if-present").failed().contains("no key 'k'"));
@@ -188,10 +188,10 @@ class KeyCommandsTest {
         concord.run("put", "b", "1").ok();
 
         assertEquals("deleted, revision 4", concord.run("delete", "b").ok());
-        assertEquals("there was none", concord.run("delete", "b").ok());
+        assertEquals("no such key, nothing deleted", concord.run("delete", "b").ok());
         assertEquals("deleted 2", concord.run("delete", "--prefix", "a/").ok());
         assertTrue(concord.run("delete", "--prefix", "").refused().contains("every key"));
-        assertTrue(concord.run("delete").refused().contains("give a key"));
+        assertTrue(concord.run("delete").refused().contains("specify either a key"));
     }
 
     @ParameterizedTest
@@ -209,7 +209,7 @@ class KeyCommandsTest {
 
         String refused = concord.run("delete", "--prefix", "a/", option).refused();
 
-        assertTrue(refused.contains("go with one key"), refused);
+        assertTrue(refused.contains("apply to a single key"), refused);
         assertEquals("1", concord.run("get", "a/1").ok());
     }
 
@@ -217,11 +217,11 @@ class KeyCommandsTest {
     void touch_sets_how_long_a_key_lives() {
         concord.run("put", "k", "1").ok();
 
-        assertEquals("lives 10m from now", concord.run("touch", "k", "10m").ok());
+        assertEquals("expires in 10m", concord.run("touch", "k", "10m").ok());
         assertTrue(concord.member().store().get("k").orElseThrow().expiresAt().isPresent());
         assertEquals("{\"ttl\":30}", concord.run("touch", "k", "30", "-o", "json").ok());
         assertTrue(concord.run("touch", "absent", "1s").failed().contains("no key 'absent'"));
-        assertTrue(concord.run("touch", "k", "soon").refused().contains("must be a time"));
+        assertTrue(concord.run("touch", "k", "soon").refused().contains("must be a duration"));
         assertTrue(concord.run("touch", "k", "0s").refused().contains("positive"));
     }
 
@@ -238,7 +238,7 @@ class KeyCommandsTest {
         assertTrue(
                 concord.run("put", "k", "1", "--ttl", "1s", "--lease", lease)
                         .refused()
-                        .contains("do not go together"));
+                        .contains("are mutually exclusive"));
     }
 
     @Test
@@ -248,7 +248,7 @@ class KeyCommandsTest {
         assertEquals(
                 """
                 concord: no server answers: http://127.0.0.1:1 refuses connections; nothing was done
-                  start a server with 'concord start', or say where one is with --endpoint or\
+                  start a server with 'concord start', or pass its address with --endpoint or\
                  CONCORD_ENDPOINT\
                 """,
                 ended.failed());

@@ -170,11 +170,11 @@ class RangeCommandsTest {
     @Test
     void query_explains_itself_and_deletes() {
         assertEquals(
-                "by looking at every key from u/ to u0",
+                "by scanning every key from u/ to u0",
                 concord.run("query", "--prefix", "u/", "--explain").ok());
         concord.run("index", "create", "by-role", "/role").ok();
         String plan = concord.run("query", "--where", "/role = admin", "--explain").ok();
-        assertTrue(plan.startsWith("by index by-role, which answers {"), plan);
+        assertTrue(plan.startsWith("by index by-role, which covers {"), plan);
 
         assertEquals("deleted 2", concord.run("query", "--where", "/age > 30", "--delete").ok());
         assertEquals("1", concord.run("query", "--count").ok());
@@ -206,7 +206,7 @@ class RangeCommandsTest {
     void a_star_is_explained_where_it_finds_nothing_and_deletes_nothing_by_mistake() {
         var listed = concord.run("list", "--prefix", "u/*");
         assertEquals(0, listed.code());
-        assertTrue(listed.err().contains("'u/' may be meant"), listed.err());
+        assertTrue(listed.err().contains("did you mean 'u/'?"), listed.err());
         assertTrue(
                 concord.run("query", "--pattern", "ann*", "--delete")
                         .refused()

@@ -59,7 +59,7 @@ class TablesTest {
 
         String said = concord.run("import", "t.CSV").failed();
 
-        assertTrue(said.contains("line 1 of t.CSV: a table has the names of its columns"), said);
+        assertTrue(said.contains("line 1 of t.CSV: CSV needs a header row with the columns"), said);
     }
 
     @Test
@@ -69,7 +69,7 @@ class TablesTest {
         Commands.Ended ended = concord.run("import", "t.csv");
 
         assertEquals("1 imported", ended.out().strip());
-        assertTrue(ended.err().contains("t.csv: left out the columns note; an entry"), ended.err());
+        assertTrue(ended.err().contains("t.csv: ignored the columns note; an entry"), ended.err());
         assertEquals(Value.of(1), concord.member().store().get("a").orElseThrow().value());
     }
 
@@ -79,7 +79,7 @@ class TablesTest {
         String said =
                 concord.typing(table.getBytes(StandardCharsets.UTF_8)).run("import", "-").failed();
 
-        assertTrue(said.contains("line 3 of standard input: the row does not fit"), said);
+        assertTrue(said.contains("line 3 of standard input: the row does not match"), said);
         assertTrue(said.contains("1 were imported before it"), said);
         assertEquals(1, concord.member().status().keys());
     }

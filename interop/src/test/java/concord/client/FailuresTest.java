@@ -257,7 +257,7 @@ class FailuresTest {
                 Client client = Client.connect(served.address().replace("http://", "https://"))) {
             fails(
                     ConcordException.Unavailable.class,
-                    "speaks no TLS; write http://",
+                    "does not use TLS; use http://",
                     () -> client.store().get("a"));
         }
     }

@@ -110,6 +110,7 @@ class OldLibrariesTest {
         String said = run(ours());
 
         assertTrue(said.contains("protobuf-java-3.25.8.jar"), said);
-        assertTrue(said.contains("Depend on concord-client-all instead"), said);
+        assertTrue(
+                said.contains("Depend on concord-client-all, which bundles both, instead"), said);
     }
 }

@@ -87,12 +87,12 @@ class CallErrorsTest {
                         new ConcordException.Internal("secret", null),
                         Status.Code.INTERNAL,
                         "INTERNAL",
-                        "the server's log has the details"),
+                        "for details, search the server log"),
                 new Row(
                         new IllegalStateException("secret"),
                         Status.Code.INTERNAL,
                         "INTERNAL",
-                        "the server's log has the details"));
+                        "for details, search the server log"));
     }
 
     private static Row row(ConcordException failure, Status.Code status, String code) {
@@ -145,7 +145,7 @@ class CallErrorsTest {
             assertEquals(Status.Code.UNIMPLEMENTED, e.getStatus().getCode());
             assertTrue(
                     String.valueOf(e.getStatus().getDescription())
-                            .contains("there is no method /concord.v1.Kv/Get"));
+                            .contains("unknown method /concord.v1.Kv/Get"));
         }
     }
 

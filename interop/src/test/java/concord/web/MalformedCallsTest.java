@@ -75,9 +75,9 @@ class MalformedCallsTest {
     @Test
     void a_method_that_is_not_there() throws IOException {
         client.call(stream, "/concord.v1.Kv/Nothing");
-        isRefused(Status.Code.UNIMPLEMENTED, "there is no method /concord.v1.Kv/Nothing");
+        isRefused(Status.Code.UNIMPLEMENTED, "unknown method /concord.v1.Kv/Nothing");
         client.call(stream, "/");
-        isRefused(Status.Code.UNIMPLEMENTED, "there is no method /");
+        isRefused(Status.Code.UNIMPLEMENTED, "unknown method /");
     }
 
     @Test
@@ -96,7 +96,7 @@ class MalformedCallsTest {
     void bytes_that_are_no_message() throws IOException {
         client.call(stream, PUT);
         client.send(DATA, END_STREAM, stream, framed(new byte[] {-1, -1, -1, -1}));
-        isRefused(Status.Code.INVALID_ARGUMENT, "the request is no message of concord.v1.Kv/Put");
+        isRefused(Status.Code.INVALID_ARGUMENT, "malformed request message for concord.v1.Kv/Put");
     }
 
     @Test
@@ -142,7 +142,7 @@ class MalformedCallsTest {
         isRefused(Status.Code.UNIMPLEMENTED, "grpc-encoding is 'snappy'");
         client.call(stream, STATUS, "grpc-encoding", "gzip");
         client.send(DATA, END_STREAM, stream, (byte) 1, (byte) 0, (byte) 0, (byte) 0, (byte) 0);
-        isRefused(Status.Code.INVALID_ARGUMENT, "is no gzip");
+        isRefused(Status.Code.INVALID_ARGUMENT, "is not valid gzip");
         client.call(stream, STATUS);
         client.send(DATA, END_STREAM, stream, (byte) 1, (byte) 0, (byte) 0, (byte) 0, (byte) 0);
         isRefused(Status.Code.INTERNAL, "a message is compressed");
@@ -160,13 +160,13 @@ class MalformedCallsTest {
     void a_deadline_that_has_passed() throws IOException {
         client.call(stream, STATUS, "grpc-timeout", "1n");
         client.send(DATA, END_STREAM, stream, EMPTY);
-        isRefused(Status.Code.DEADLINE_EXCEEDED, "the deadline of the call has passed");
+        isRefused(Status.Code.DEADLINE_EXCEEDED, "the deadline was exceeded");
     }
 
     @Test
     void a_stream_whose_client_says_nothing_ends_with_its_deadline() throws IOException {
         client.call(stream, KEEP_ALIVE, "grpc-timeout", "200m");
-        isRefused(Status.Code.DEADLINE_EXCEEDED, "the deadline of the call has passed");
+        isRefused(Status.Code.DEADLINE_EXCEEDED, "the deadline was exceeded");
     }
 
     @Test

@@ -142,8 +142,6 @@ class RequestIdCallsTest {
             log.removeHandler(handler);
             log.setUseParentHandlers(true);
         }
-        assertEquals(
-                List.of("job-7: A call of concord.v1.Kv/Get, request job-7, failed by a bug."),
-                told);
+        assertEquals(List.of("job-7: Internal error in concord.v1.Kv/Get, request job-7."), told);
     }
 }

@@ -97,7 +97,7 @@ class WatchCallsTest {
             refused(
                     Status.Code.RESOURCE_EXHAUSTED,
                     "OVERLOADED",
-                    "there are 1 watches",
+                    "too many watches: 1 are open",
                     () ->
                             WatchGrpc.newBlockingStub(few.client())
                                     .watch(prefix("b").build())

@@ -63,20 +63,21 @@ class ClusterIT {
                     () ->
                             doctor(endpoints)
                                     .contains(
-                                            "2 of 3 voters answer: one more lost and writes stop"));
+                                            "2 of 3 voters reachable: one more failure stops"
+                                                    + " writes"));
 
             String n4 = "n4@127.0.0.1:" + FreePorts.find(1).getFirst();
             try (Server server = start(n4, others)) {
                 Server.End replaced = concord(endpoints, "cluster", "replace", "n3", n4);
                 assertEquals(0, replaced.code(), replaced::toString);
-                assertEquals("n4 is a member in the place of n3\n", replaced.out());
+                assertEquals("replaced n3 with n4\n", replaced.out());
                 assertTrue(members(endpoints).matches("n1@.*,n2@.*," + n4));
                 try (HttpApi api = new HttpApi(server.address())) {
                     assertTrue(api.get("kept").body().contains("1"));
                 }
                 Await.until(
                         "the doctor to see n4",
-                        () -> doctor(endpoints).contains("3 of 3 voters answer: 1 may be lost"));
+                        () -> doctor(endpoints).contains("3 of 3 voters reachable: 1 can fail"));
 
                 Server.End again = concord(endpoints, "cluster", "replace", "n3", n4);
                 assertEquals(1, again.code(), again::toString);

@@ -66,13 +66,14 @@ class CommandsIT {
                 "put a hello|revision \\d+",
                 "get a|hello",
                 "put b {\"n\":1}|revision \\d+",
-                "touch b 10m|lives 10m from now",
+                "touch b 10m|expires in 10m",
                 "list|KEY +REVISION .*",
                 "list -o json --prefix b|\\{\"key\":\"b\",\"value\":\\{\"n\":1\\},.*",
                 "query --where /n_=_1 --keys-only|KEY .*",
                 "txn {\"success\":[{\"get\":{\"key\":\"a\"}}]}|executed: revision \\d+\\n"
                         + "OPERATION .*\\nget +found +a +\\d+ +\"hello\"",
-                "txn {\"compare\":[{\"key\":\"b\",\"target\":\"version\",\"op\":\"=\",\"value\":9}],"
+                "txn"
+                        + " {\"compare\":[{\"key\":\"b\",\"target\":\"version\",\"op\":\"=\",\"value\":9}],"
                         + "\"failure\":[{\"touch\":{\"key\":\"b\",\"ttl\":900}}]} -o json|"
                         + "\\{\"succeeded\":false,\"revision\":\\d+,"
                         + "\"responses\":\\[\\{\"touch\":\\{\"outcome\":\"done\"\\}\\}\\]\\}",
@@ -81,34 +82,36 @@ class CommandsIT {
                         + "\\{\"event\":\"put\",\"key\":\"b\",.*\"value\":\\{\"n\":1\\},.*",
                 "watch --for 100ms|",
                 "export - --prefix b|\\{\"key\":\"b\",\"value\":\\{\"n\":1\\},.*",
-                "bench --clients 4 --for 300ms --keys 20|4 clients, .* s\\nCALLS .*\\nreads +\\d+ +0 .*"
+                "bench --clients 4 --for 300ms --keys 20|4 clients, .* s\\nCALLS .*\\nreads +\\d+"
+                        + " +0 .*"
                         + "\\nwrites +\\d+ +0 .*",
                 "bench --clients 4 --for 300ms --keys 20 --reads 100% -o json|"
                         + "\\{\"clients\":4,.*\"reads\":.*\"writes\":\\{\"count\":0,.*\\}",
                 "list --prefix concord-bench/|",
-                "index create by-n /n|index by-n is there",
+                "index create by-n /n|created index by-n",
                 "index list|NAME .*",
                 "index lookup by-n 1|KEY .*",
-                "index drop by-n|index by-n is gone",
+                "index drop by-n|dropped index by-n",
                 "lease grant 10m|\\d+",
                 "lease list|ID .*",
                 "cluster status|ENDPOINT .*",
                 "cluster members|ID .*",
-                "doctor --http-port 0|STATE +CHECK +FOUND +WHAT TO DO\\nok +data.dir .*\\nok +data.dir lock +held by the"
-                        + " member that runs \\(process \\d+\\) +-\\n.*\\nok +server +n1 at .*, leader +-\\n.*"
-                        + "\\nok +clocks .*",
-                "doctor --http-port 0 --data-dir new -o json|\\{\"ok\":\\d+,\"warning\":\\d+,\"failed\":0,\"findings\":"
+                "doctor --http-port 0|STATE +CHECK +FOUND +WHAT TO DO\\nok +data.dir .*\\nok"
+                        + " +data.dir lock +held by the running member \\(process \\d+\\)"
+                        + " +-\\n.*\\nok +server +n1 at .*, leader +-\\n.*\\nok +clocks .*",
+                "doctor --http-port 0 --data-dir new -o"
+                        + " json|\\{\"ok\":\\d+,\"warning\":\\d+,\"failed\":0,\"findings\":"
                         + "\\[\\{\"state\":\"ok\",\"check\":\"data.dir\",.*",
-                "cluster transfer n1|n1 leads",
-                "role put r --grant read:a/|role r is set",
+                "cluster transfer n1|n1 is now the leader",
+                "role put r --grant read:a/|saved role r",
                 "role show r|ROLE .*",
                 "role list|ROLE .*",
-                "role delete r|role r is gone",
+                "role delete r|deleted role r",
                 "token create t --role viewer -o json|\\{\"id\":.*\"token\":\"ccd_.*",
                 "token list|ID .*",
                 "backup create|concord_backup_.*Z.backup: revision .*",
                 "backup list|NAME .*",
-                "backup cleanup|none is old enough",
+                "backup cleanup|no backups to delete",
                 "delete a|deleted, revision \\d+",
                 "version|Concord .*",
                 "version -o json|\\{\"version\":.*",
@@ -129,7 +132,7 @@ class CommandsIT {
         assertEquals(1, end.code(), end::toString);
         assertEquals("", end.err());
         assertTrue(
-                Pattern.compile("(?s).*\nfailed +server +http://127.0.0.1:1 does not answer: .*")
+                Pattern.compile("(?s).*\nfailed +server +http://127.0.0.1:1 is unreachable: .*")
                         .matcher(end.out())
                         .matches(),
                 end::out);
@@ -183,7 +186,7 @@ class CommandsIT {
         assertTrue(
                 concord(List.of("get", "moved/soon", "-o", "json")).out().contains("expires_at"));
         assertEquals(
-                "0 imported, 3 were there and stay as they are\n",
+                "0 imported, 3 already existed and are unchanged\n",
                 concord(List.of("import", file, "--if-absent")).out());
         Files.writeString(Path.of(file), "{\"key\": \"moved/one\", \"value\": 1}\nnonsense\n");
         Server.End wrong = concord(List.of("import", file));
@@ -213,7 +216,7 @@ class CommandsIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'\"$1\" version > /dev/full'|1|the output cannot be written: No space left on device",
+                "'\"$1\" version > /dev/full'|1|cannot write the output: No space left on device",
                 "'d=$(mktemp -d); cd \"$d\"; rmdir \"$d\"; \"$1\" version'|0|Concord",
             })
     void a_shell_is_not_always_in_order(String line, int code, String said) throws Exception {
@@ -240,8 +243,10 @@ class CommandsIT {
                 new ProcessBuilder(
                                 "sh",
                                 "-c",
-                                "unset LC_ALL LC_CTYPE LANG; export CONCORD_ENDPOINT=\"$2\"; export \"$3\";"
-                                        + " text=$(printf 'K\\303\\266ln'); \"$1\" put city \"$text\" &&"
+                                "unset LC_ALL LC_CTYPE LANG; export CONCORD_ENDPOINT=\"$2\"; export"
+                                        + " \"$3\";"
+                                        + " text=$(printf 'K\\303\\266ln'); \"$1\" put city"
+                                        + " \"$text\" &&"
                                         + " test \"$(\"$1\" get city)\" = \"$text\"",
                                 "sh",
                                 Image.CONCORD.toString(),

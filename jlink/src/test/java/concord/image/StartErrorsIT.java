@@ -49,9 +49,9 @@ class StartErrorsIT {
             String port = Integer.toString(taken.getLocalPort());
 
             assertEquals(
-                    "concord: cannot listen on 127.0.0.1:PORT: Address already in use. Stop what uses"
-                            + " that port, or set http.port to another one (0 takes any free one)"
-                            + " or http.host to another address of this machine",
+                    "concord: cannot listen on 127.0.0.1:PORT: Address already in use. Stop the"
+                            + " process using that port, set http.port to another port (0 picks a"
+                            + " free one), or set http.host to another address of this machine",
                     refusal(FAILED, "start", "--http-port", port).replace(port, "PORT"));
         }
     }

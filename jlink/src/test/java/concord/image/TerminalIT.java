@@ -92,7 +92,7 @@ class TerminalIT {
     @Test
     void a_watch_shows_changes_as_they_come_until_ctrl_c() {
         screen.begin("concord watch --prefix live/");
-        screen.awaitShown("(?m)^waiting for changes; Ctrl-C ends it$");
+        screen.awaitShown("(?m)^waiting for changes; press Ctrl-C to stop$");
 
         try (Server put = Image.ask(server, directory, "put", "live/1", "now")) {
             assertEquals(0, put.end().code());
@@ -157,15 +157,16 @@ class TerminalIT {
         String restore = "concord backup restore " + name.group(1);
 
         screen.begin(restore);
-        screen.awaitShown("(?m)Type yes to do it:$");
+        screen.awaitShown("(?m)Type yes to continue:$");
         screen.type("n");
         String refused = screen.ended(1);
         assertTrue(
-                refused.endsWith("concord: nothing was changed; --force does not ask\n"), refused);
+                refused.endsWith("concord: nothing was changed; --force skips the confirmation\n"),
+                refused);
         assertEquals("after\n", screen.run(0, "concord get kept/1"));
 
         screen.begin(restore);
-        screen.awaitShown("(?m)Type yes to do it:$");
+        screen.awaitShown("(?m)Type yes to continue:$");
         screen.type("yes");
         String restored = screen.ended(0);
         assertTrue(

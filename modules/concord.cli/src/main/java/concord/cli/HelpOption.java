@@ -11,7 +11,7 @@ public final class HelpOption {
     public static OptionSpec create() {
         return OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
-                .description("Says how the command is used.")
+                .description("Shows this help.")
                 .build();
     }
 }

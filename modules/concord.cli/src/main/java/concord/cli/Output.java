@@ -32,7 +32,7 @@ public final class Output extends PrintStream {
         @Nullable IOException failure = out instanceof Output output ? output.target.failure : null;
         return failure == null || String.valueOf(failure.getMessage()).contains(GONE)
                 ? new OutputGoneException()
-                : new IOException("the output cannot be written: " + failure.getMessage(), failure);
+                : new IOException("cannot write the output: " + failure.getMessage(), failure);
     }
 
     private static final class Remembering extends FilterOutputStream {

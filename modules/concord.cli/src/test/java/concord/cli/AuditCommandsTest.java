@@ -126,7 +126,7 @@ class AuditCommandsTest {
     void verify_tells_where_the_chain_stands_and_what_breaks_it() throws IOException {
         assertEquals(ExitCode.OK, audit("verify"), this::err);
         String anchor = out().replaceAll("(?s).*newest line +(\\S+).*", "$1");
-        assertTrue(out().startsWith("The audit trail holds: "), out());
+        assertTrue(out().startsWith("The audit trail is intact: "), out());
         assertEquals(ExitCode.OK, audit("verify", "--anchor", anchor, "--output", "json"));
         assertTrue(out().contains("\"holds\":true"), out());
         assertTrue(out().contains("\"last\":\"" + anchor + "\""), out());
@@ -138,7 +138,7 @@ class AuditCommandsTest {
         Files.writeString(file, Files.readString(file).replace("\"a\"", "\"c\""));
         assertEquals(ExitCode.FAILED, audit("verify"));
         String name = file.getFileName().toString();
-        assertTrue(err().contains("broken, at " + name + " line 3: its hash is not"), err());
+        assertTrue(err().contains("broken at " + name + " line 3: its hash is not"), err());
         assertEquals(ExitCode.FAILED, audit("verify", "--output=json"));
         assertTrue(out().contains("\"line\":3"), out());
     }
@@ -160,7 +160,7 @@ class AuditCommandsTest {
                 out().contains(
                                 "  not checked   "
                                         + early
-                                        + ", which is before the oldest line that is kept\n"),
+                                        + ", which precedes the oldest retained line\n"),
                 out());
         assertEquals(ExitCode.OK, audit("verify", "-o", "json", "--anchor", early), this::err);
         assertTrue(out().contains("\"not_checked\":[\"" + early + "\"]"), out());
@@ -175,7 +175,7 @@ class AuditCommandsTest {
         assertEquals(ExitCode.OK, audit("export", "--file", "copy.jsonl"), this::err);
         assertEquals(-1, Files.mismatch(file(), directory.resolve("copy.jsonl")));
         assertEquals(ExitCode.FAILED, audit("export", "--file", "copy.jsonl"));
-        assertTrue(err().contains("copy.jsonl is there already"), err());
+        assertTrue(err().contains("copy.jsonl already exists"), err());
         assertEquals(ExitCode.OK, audit("export"));
         assertEquals(Files.readString(file()), out());
     }
@@ -185,7 +185,7 @@ class AuditCommandsTest {
     void output_that_cannot_be_written_is_a_failure() throws IOException {
         try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"))) {
             assertEquals(ExitCode.FAILED, audit(full, "export"));
-            assertTrue(err().contains("is not the whole trail"), err());
+            assertTrue(err().contains("the exported trail is incomplete"), err());
             assertEquals(ExitCode.FAILED, audit(full, "query", "--output=json", "--limit=none"));
             assertEquals(ExitCode.FAILED, audit(full, "query", "--limit=1"));
         }

@@ -182,7 +182,7 @@ class MainTest {
         assertEquals(
                 """
                 concord: the configuration is not valid, nothing was started:
-                  missing.yaml: there is no such file
+                  missing.yaml: no such file
                 """,
                 err());
     }
@@ -199,11 +199,11 @@ class MainTest {
                 """
                 concord: Missing required option: '--lost=IDS'
                   see 'concord cluster recover --help'
-                concord: the arguments are not valid, nothing was changed:
+                concord: invalid arguments, nothing was changed:
                   --nod-id is not an option; did you mean --node-id?
-                concord: the arguments are not valid, nothing was changed:
+                concord: invalid arguments, nothing was changed:
                   --lost is 'n2,'; it must be node ids, such as n2,n3
-                concord: the arguments are not valid, nothing was changed:
+                concord: invalid arguments, nothing was changed:
                   --output is 'xml'; it must be table or json
                 concord: say what to do, for instance 'concord cluster status'; see 'concord\
                  cluster --help'
@@ -216,7 +216,8 @@ class MainTest {
     void a_recovery_that_is_refused_says_why() {
         assertEquals(ExitCode.FAILED, concord("cluster", "recover", "--lost", "n2,n3"));
 
-        assertTrue(err().startsWith("concord: not recovered: no durable engine is linked"), err());
+        assertTrue(
+                err().startsWith("concord: recovery failed: no durable engine is linked"), err());
         assertEquals("", out());
     }
 

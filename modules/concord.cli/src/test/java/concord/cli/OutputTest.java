@@ -31,7 +31,7 @@ class OutputTest {
     @Test
     void a_full_disk_is_told_and_a_reader_that_has_gone_is_not() {
         assertEquals(
-                "the output cannot be written: No space left on device",
+                "cannot write the output: No space left on device",
                 failure("No space left on device").getMessage());
         assertInstanceOf(OutputGoneException.class, failure("Broken pipe"));
     }

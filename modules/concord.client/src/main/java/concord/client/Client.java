@@ -145,8 +145,8 @@ public final class Client implements AutoCloseable {
         public Builder token(String secret) {
             if (!TOKEN.matcher(secret).matches()) {
                 throw new ConcordException.InvalidRequest(
-                        "token is empty or has spaces or other characters than those of ASCII;"
-                                + " give it as it was shown when it was made");
+                        "token is empty or contains spaces or non-ASCII characters; pass it exactly"
+                                + " as it was issued");
             }
             token = Optional.of(secret);
             return this;
@@ -199,8 +199,8 @@ public final class Client implements AutoCloseable {
             boolean files = authority.isPresent() || certificate.isPresent();
             if (files && endpoints.stream().noneMatch(Endpoint::secure)) {
                 throw new ConcordException.InvalidRequest(
-                        "files for TLS are given and no endpoint begins with https://; give one"
-                                + " that does, or leave them out");
+                        "TLS files are set, but no endpoint starts with https://; use an https://"
+                                + " endpoint, or omit the files");
             }
             Libraries.check();
             try {

@@ -29,7 +29,7 @@ record Endpoint(String host, int port, boolean secure) {
                         .toList();
         if (endpoints.isEmpty()) {
             throw new ConcordException.InvalidRequest(
-                    "endpoints is empty; give at least one, such as http://127.0.0.1:4000");
+                    "endpoints is empty; specify at least one, such as http://127.0.0.1:4000");
         }
         return endpoints;
     }
@@ -47,8 +47,8 @@ record Endpoint(String host, int port, boolean secure) {
             throw new ConcordException.InvalidRequest(
                     "endpoint is '"
                             + text
-                            + "'; gRPC takes no host with '_' in its name: give the server another"
-                            + " name, such as an alias of its network, or use its address");
+                            + "'; gRPC does not allow '_' in a host name: use another name, such as"
+                            + " a network alias, or the IP address");
         }
         if (uri.getHost() == null
                 || !List.of("http", "https").contains(scheme)

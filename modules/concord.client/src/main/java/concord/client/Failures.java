@@ -53,8 +53,8 @@ final class Failures {
                     new ConcordException.Unavailable("the connection failed: " + message, cause);
             case UNIMPLEMENTED ->
                     new ConcordException.InvalidRequest(
-                            "the server does not know this call; is it a Concord server, and not"
-                                    + " older than the client? "
+                            "the server does not implement this call; check that it is a Concord"
+                                    + " server and not older than the client: "
                                     + message);
             default -> new ConcordException.Internal(code + ": " + message, cause);
         };
@@ -69,7 +69,7 @@ final class Failures {
             return text;
         }
         return cause.getMessage().startsWith(NO_TLS)
-                ? "the server there speaks no TLS; write http:// instead of https://"
+                ? "the server does not use TLS; use http:// instead of https://"
                 : text + ": " + cause.getMessage();
     }
 

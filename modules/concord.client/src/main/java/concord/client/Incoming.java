@@ -58,7 +58,8 @@ final class Incoming<R> implements AutoCloseable {
                     next(patienceNanos)
                             .orElseThrow(() ->
                                     Status.UNAVAILABLE
-                                            .withDescription("the stream ended before it began")
+                                            .withDescription(
+                                                    "the stream ended before its first message")
                                             .asRuntimeException());
         } catch (TimeoutException e) {
             close();
@@ -124,6 +125,6 @@ final class Incoming<R> implements AutoCloseable {
     /// Ends the call, and the wait of whoever waits.
     @Override
     public void close() {
-        call.cancel("not wanted any more", null);
+        call.cancel("cancelled by the client", null);
     }
 }

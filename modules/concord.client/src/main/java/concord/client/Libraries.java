@@ -23,7 +23,7 @@ final class Libraries {
             GetRequest written =
                     GetRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
             if (!written.equals(GetRequest.parseFrom(written.toByteArray()))) {
-                throw new IllegalStateException("a message is read as another one");
+                throw new IllegalStateException("a protobuf message changed in a round trip");
             }
         } catch (InvalidProtocolBufferException | RuntimeException | LinkageError e) {
             throw unfit(e);
@@ -33,14 +33,15 @@ final class Libraries {
     /// What is said of libraries that do not fit.
     static ConcordException.OpenFailed unfit(Throwable cause) {
         return new ConcordException.OpenFailed(
-                "the client does not work with the protobuf or the gRPC that stand first on the class"
-                        + " path ("
+                "the client is incompatible with the protobuf or gRPC version found first on the"
+                        + " class path ("
                         + origin(Message.class)
                         + ", "
                         + origin(Channel.class)
                         + "): "
                         + cause
-                        + ". Depend on concord-client-all instead of concord-client: it has its own",
+                        + ". Depend on concord-client-all, which bundles both, instead of"
+                        + " concord-client",
                 cause);
     }
 

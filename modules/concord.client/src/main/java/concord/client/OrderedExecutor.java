@@ -60,9 +60,9 @@ final class OrderedExecutor {
             if (!room.tryAcquire(budget.leftNanos(), TimeUnit.NANOSECONDS)) {
                 throw new ConcordException.Overloaded(
                         ROOM
-                                + " calls are under way, for "
+                                + " calls are still in flight after "
                                 + budget.timeout().toMillis()
-                                + " ms; nothing was sent: try again after a pause");
+                                + " ms; nothing was sent: try again later");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

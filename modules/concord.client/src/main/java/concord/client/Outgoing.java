@@ -53,7 +53,7 @@ final class Outgoing {
             @Nullable R answer = call.read();
             over = true;
             if (answer == null) {
-                throw new ConcordException.Internal("the server has answered nothing", null);
+                throw new ConcordException.Internal("the server sent no response", null);
             }
             return answer;
         } catch (StatusException e) {
@@ -62,14 +62,14 @@ final class Outgoing {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConcordException.Unavailable(
-                    "interrupted while a backup was sent; the store has its old state, or all of"
-                            + " the backup's",
+                    "interrupted while uploading a backup; the store is either unchanged or fully"
+                            + " restored",
                     e);
         } catch (IOException e) {
-            throw new ConcordException.Unavailable("the backup cannot be read: " + e, e);
+            throw new ConcordException.Unavailable("cannot read the backup: " + e, e);
         } finally {
             if (!over) {
-                call.cancel("not wanted any more", null);
+                call.cancel("cancelled by the client", null);
             }
         }
     }
@@ -83,7 +83,7 @@ final class Outgoing {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConcordException.Unavailable(
-                    "interrupted while a backup was sent; nothing was changed", e);
+                    "interrupted while uploading a backup; nothing was changed", e);
         }
     }
 

@@ -109,7 +109,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
                 }
             } catch (TimeoutException e) {
                 incoming.close();
-                if (!goesOn("no answer within " + remote.timeout().toMillis() + " ms")) {
+                if (!goesOn("no response within " + remote.timeout().toMillis() + " ms")) {
                     throw ConcordException.Timeout.ofRead(remote.timeout());
                 }
             }
@@ -123,11 +123,11 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
         long revision = kind.revision.applyAsLong(next);
         if (come.count > 0 && revision != come.revision) {
             throw new ConcordException.Internal(
-                    "a server goes on with revision "
+                    "a server resumed the list at revision "
                             + revision
-                            + " where the list shows "
+                            + " instead of "
                             + come.revision
-                            + "; let all servers have the same version",
+                            + "; run the same version on all servers",
                     null);
         }
         come = new Come(revision, come.last, come.count);
@@ -164,7 +164,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
             LOG.log(
                     Level.DEBUG,
                     () ->
-                            "a list was cut and goes on behind "
+                            "resuming an interrupted list after "
                                     + come.count
                                     + " entries of revision "
                                     + come.revision

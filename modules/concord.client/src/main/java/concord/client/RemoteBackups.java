@@ -179,8 +179,8 @@ final class RemoteBackups {
                 remote.upload(
                         BackupGrpc.getRestoreMethod(),
                         upload,
-                        "; the restore may or may not take effect: the store has its old state, or"
-                                + " all of the backup's");
+                        "; the restore may or may not take effect: the store is either unchanged or"
+                                + " fully restored");
         return new Restored(
                 response.getRevision(), response.getKeys(), Backups.backup(response.getFile()));
     }
@@ -193,7 +193,7 @@ final class RemoteBackups {
         if (!keepAge.equals(Duration.ofDays(keepAge.toDays()))
                 || keepAge.toDays() > Integer.MAX_VALUE) {
             throw new ConcordException.InvalidRequest(
-                    "the age to keep is " + keepAge + "; servers count it in whole days");
+                    "the retention age is " + keepAge + "; it must be in whole days");
         }
         return cleanup(
                 CleanupBackupsRequest.newBuilder()

@@ -126,8 +126,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
             case BackupRequest<?> backup -> new RemoteBackups(remote).answer(backup);
             case AuditRequest<?> _ ->
                     throw new ConcordException.InvalidRequest(
-                            "the audit trail is read over HTTP, or with 'concord audit'; servers do"
-                                    + " not offer it to this client");
+                            "this client cannot read the audit trail; use HTTP or 'concord audit'");
         };
     }
 
@@ -252,7 +251,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
     private static String json(Value value) {
         if (!value.isJson()) {
             throw new ConcordException.InvalidRequest(
-                    "the value to look up is raw bytes; an index holds values of JSON");
+                    "the value to look up is raw bytes; an index holds only JSON values");
         }
         return new String(value.bytes(), StandardCharsets.UTF_8);
     }
@@ -352,8 +351,8 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                             Repeat.UNSEEN_WRITE);
             case MemberRequest.CompareStates _ ->
                     throw new ConcordException.InvalidRequest(
-                            "states are compared by a member in its own process, by"
-                                    + " Concord.cluster(); servers do not offer it to clients");
+                            "a client cannot compare member states; use Concord.cluster() in a"
+                                    + " member's own process");
         };
     }
 

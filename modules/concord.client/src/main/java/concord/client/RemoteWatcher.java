@@ -66,7 +66,7 @@ final class RemoteWatcher implements Watcher {
         try {
             first.next(0).ifPresent(watcher::take);
         } catch (TimeoutException e) {
-            throw new IllegalStateException("the first message has come", e);
+            throw new IllegalStateException("the first message was already received", e);
         }
         return watcher;
     }
@@ -146,7 +146,7 @@ final class RemoteWatcher implements Watcher {
                 answered = true;
                 return take(message.get());
             }
-            cut("the server has ended it");
+            cut("the server closed the stream");
         } catch (StatusRuntimeException e) {
             check();
             if (Thread.currentThread().isInterrupted()) {
@@ -159,7 +159,7 @@ final class RemoteWatcher implements Watcher {
             cut(Failures.message(e.getStatus()));
         } catch (TimeoutException e) {
             if (!answered && answerNanos() <= 0) {
-                cut("no answer within " + remote.timeout().toMillis() + " ms");
+                cut("no response within " + remote.timeout().toMillis() + " ms");
             } else if (budget.leftNanos() <= 0) {
                 throw e;
             }
@@ -207,7 +207,7 @@ final class RemoteWatcher implements Watcher {
         if (answered) {
             LOG.log(
                     Level.DEBUG,
-                    () -> "a watch was cut and goes on from revision " + revision + ": " + why);
+                    () -> "resuming an interrupted watch from revision " + revision + ": " + why);
         } else {
             pauseEndNanos = System.nanoTime() + PAUSE_NANOS;
         }

@@ -42,7 +42,7 @@ final class Conditions {
             return Value.json(text);
         } catch (ConcordException.InvalidRequest e) {
             throw new ConcordException.InvalidRequest(
-                    "expected is '" + text + "', which is not JSON; a text needs its quotes");
+                    "expected is '" + text + "', which is not JSON; a string must be quoted");
         }
     }
 
@@ -76,10 +76,9 @@ final class Conditions {
                             HeaderNames.IF_MATCH.defaultCase()
                                     + " is the weak ETag "
                                     + tag
-                                    + ", which is never held to be the same; nothing was changed."
-                                    + " Leave the "
+                                    + ", which never matches; nothing was changed. Remove the "
                                     + WEAK
-                                    + " out if a proxy has put it there")
+                                    + " if a proxy added it")
                     .exception();
         }
         try {
@@ -115,7 +114,8 @@ final class Conditions {
         switch (outcome) {
             case DONE -> {}
             case NOT_FOUND -> {
-                String message = "there is no key '" + key + "', and the write needs one";
+                String message =
+                        "there is no key '" + key + "', but the write requires it to exist";
                 throw (header ? Failure.preconditionFailed(message) : Failure.notFound(message))
                         .exception();
             }
@@ -137,7 +137,7 @@ final class Conditions {
         Optional<String> tags = exchange.header(HeaderNames.IF_MATCH);
         if (tags.isPresent() && !names(tags.get(), etag::equals)) {
             throw Failure.preconditionFailed(
-                            "the ETag is " + etag + ", and If-Match names " + tags.get())
+                            "the ETag is " + etag + ", but If-Match is " + tags.get())
                     .exception();
         }
     }

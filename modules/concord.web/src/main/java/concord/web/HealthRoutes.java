@@ -39,7 +39,7 @@ final class HealthRoutes {
         Status status = concord.status();
         if (!status.ready()) {
             throw new ConcordException.Unavailable(
-                    status.problem().orElse("this member does not serve now"));
+                    status.problem().orElse("this member is not ready"));
         }
         return state("ready");
     }

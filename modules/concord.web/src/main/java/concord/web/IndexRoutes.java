@@ -95,7 +95,7 @@ final class IndexRoutes {
         if (value.isPresent() == (from.isPresent() || to.isPresent())
                 || from.isPresent() != to.isPresent()) {
             throw new ConcordException.InvalidRequest(
-                    "give ?value= for one value, or ?from= and ?to= for all between them");
+                    "specify ?value= for one value, or ?from= and ?to= for a range");
         }
         int limit = Ranges.limit(query.number("limit"));
         Stream<Key> keys =

@@ -38,8 +38,8 @@ final class ListenAddress {
                         + address.getPort()
                         + ": "
                         + why
-                        + ". Stop what uses that port, or set http.port to another one (0 takes any"
-                        + " free one) or http.host to another address of this machine",
+                        + ". Stop the process using that port, set http.port to another port (0"
+                        + " picks a free one), or set http.host to another address of this machine",
                 cause);
     }
 
@@ -50,8 +50,8 @@ final class ListenAddress {
             throw new ConcordException.OpenFailed(
                     "http.host is '"
                             + host
-                            + "', which has no address. Set it to a name or an IP address of this"
-                            + " machine; 0.0.0.0 is all of them",
+                            + "', which cannot be resolved. Set it to a name or an IP address of"
+                            + " this machine, or to 0.0.0.0 for all interfaces",
                     e);
         }
     }

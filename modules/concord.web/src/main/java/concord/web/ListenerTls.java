@@ -23,25 +23,26 @@ final class ListenerTls {
     private static final Setting<Path> CERT =
             Setting.optionalPath(
                     "tls.cert",
-                    "The certificate of the HTTP server, in PEM, followed by those between it and"
-                            + " its authority. With it and tls.key the server speaks TLS only.");
+                    "Certificate of the HTTP server (PEM), followed by any intermediate"
+                            + " certificates. With this and tls.key set, the server accepts only"
+                            + " TLS.");
 
     private static final Setting<Path> KEY =
-            Setting.optionalPath("tls.key", "The private key of tls.cert, in PEM, not encrypted.");
+            Setting.optionalPath("tls.key", "Unencrypted private key of tls.cert (PEM).");
 
     private static final Setting<Path> CLIENT_CA =
             Setting.optionalPath(
                     "tls.client-ca",
-                    "The authorities whose certificates are accepted of HTTP clients, in PEM.");
+                    "CA certificates (PEM) used to verify HTTP client certificates.");
 
     private static final Setting<String> CLIENT_AUTH =
             Setting.text(
                     "tls.client-auth",
                     "",
                     Pattern.compile("(?:none|optional|required)?"),
-                    "one of none, optional, required; nothing is required with tls.client-ca and"
-                            + " none without",
-                    "Whether HTTP clients are asked for a certificate, and refused without.");
+                    "one of none, optional, required; if empty, required when tls.client-ca is set"
+                            + " and none otherwise",
+                    "Whether a certificate is requested or required from HTTP clients.");
 
     /// All of them.
     static final List<Setting<?>> SETTINGS = List.of(CERT, KEY, CLIENT_CA, CLIENT_AUTH);
@@ -97,14 +98,14 @@ final class ListenerTls {
         if (!hasCert) {
             if (isSet(settings, CLIENT_CA) || !clientAuth.equals("none")) {
                 throw new ConcordException.InvalidRequest(
-                        "%s is set and %s and %s are not; clients show certificates only to a"
+                        "%s is set and %s and %s are not; client certificates require a"
                                         .formatted(
                                                 isSet(settings, CLIENT_CA)
                                                         ? CLIENT_CA
                                                         : CLIENT_AUTH,
                                                 CERT,
                                                 KEY)
-                                + " server that has its own; set those two as well, or none");
+                                + " server certificate; set those two as well, or none");
             }
             return Optional.empty();
         }
@@ -112,8 +113,8 @@ final class ListenerTls {
             throw new ConcordException.InvalidRequest(
                     "tls.client-auth is '%s' and tls.client-ca is not set; set it to the"
                                     .formatted(clientAuth)
-                            + " certificate of the authority that signs those of clients, in PEM,"
-                            + " or tls.client-auth to none");
+                            + " CA certificate (PEM) that signs client certificates, or set"
+                            + " tls.client-auth to none");
         }
         Optional<TlsFile> authority =
                 clientAuth.equals("none")

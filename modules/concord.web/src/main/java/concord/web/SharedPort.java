@@ -144,7 +144,8 @@ final class SharedPort implements ServerConnectionSelector {
                     reader.pullData();
                 }
             } catch (InsufficientDataAvailableException e) {
-                throw new CloseConnectionException("the client has gone without a request", e);
+                throw new CloseConnectionException(
+                        "the client disconnected without sending a request", e);
             }
         }
 

@@ -51,7 +51,7 @@ final class Stores {
             throw new ConcordException.InvalidRequest(
                     "timeout is '"
                             + text
-                            + "'; it must be a time from 1ms to 1h, such as 500ms or 5s");
+                            + "'; it must be a duration from 1ms to 1h, such as 500ms or 5s");
         }
     }
 

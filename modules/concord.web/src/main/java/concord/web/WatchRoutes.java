@@ -97,7 +97,8 @@ final class WatchRoutes {
         }
         if (query.first(Set.of(PREFIX, "from", "to")).isPresent()) {
             throw new ConcordException.InvalidRequest(
-                    "key is given beside prefix, from or to; a watch has the one or the other");
+                    "key cannot be combined with prefix, from or to; watch either a key or a"
+                            + " range");
         }
         return Range.closed(Key.of(key.get()), Key.of(key.get()));
     }

@@ -130,9 +130,9 @@ class AccessTest {
 
     @Test
     void routing_comes_before_the_token() throws Exception {
-        Expect.refused(404, "NOT_FOUND", "there is nothing at", get("", "/nothing"));
+        Expect.refused(404, "NOT_FOUND", "no route matches", get("", "/nothing"));
         Expect.refused(
-                405, "METHOD_NOT_ALLOWED", "POST is not possible", send("", "POST", "/status", ""));
+                405, "METHOD_NOT_ALLOWED", "POST is not allowed", send("", "POST", "/status", ""));
     }
 
     @Test
@@ -339,7 +339,8 @@ class AccessTest {
                 "/roles|{\"name\":\"x\",\"grants\":[{\"permissions\":[\"read\"]}]}|400|has no field"
                         + " 'prefix'",
                 "/roles|{\"name\":\"x"
-                        + " y\",\"grants\":[{\"permissions\":[\"read\"],\"prefix\":\"\"}]}|400|name of"
+                        + " y\",\"grants\":[{\"permissions\":[\"read\"],\"prefix\":\"\"}]}|400|name"
+                        + " of"
                         + " the role is",
             })
     void what_is_no_token_or_role_is_refused(String path, String body, int status, String message)

@@ -70,7 +70,7 @@ class BodyLimitsTest {
             Expect.refused(
                     413,
                     "VALUE_TOO_LARGE",
-                    "the body has more than 1048576 bytes",
+                    "the body exceeds the limit of 1048576 bytes",
                     server.put("/kv/refused", RAW, body));
         }
     }
@@ -94,7 +94,7 @@ class BodyLimitsTest {
         try (Wire wire = server.wire()) {
             wire.send("PUT /api/v1/kv/refused HTTP/1.1\nHost: test\nContent-Type: " + RAW)
                     .send("\nContent-Length: 9000000000\n\n");
-            Expect.refused(413, "VALUE_TOO_LARGE", "the body has more than", wire.receive());
+            Expect.refused(413, "VALUE_TOO_LARGE", "the body exceeds the limit of", wire.receive());
         }
     }
 
@@ -110,7 +110,7 @@ class BodyLimitsTest {
             assertEquals(200, wire.send("yes").receive().status());
 
             wire.send(head.formatted("refused", 2 * LIMIT));
-            Expect.refused(413, "VALUE_TOO_LARGE", "the body has more than", wire.receive());
+            Expect.refused(413, "VALUE_TOO_LARGE", "the body exceeds the limit of", wire.receive());
         }
     }
 
@@ -121,7 +121,7 @@ class BodyLimitsTest {
                     .send("\nTransfer-Encoding: chunked\n\n3\nabc\n7fffffff\n");
             Wire.Received answer = wire.receive();
 
-            Expect.refused(413, "VALUE_TOO_LARGE", "the body has more than", answer);
+            Expect.refused(413, "VALUE_TOO_LARGE", "the body exceeds the limit of", answer);
             assertEquals("close", answer.headers().get("Connection"));
         }
     }
@@ -132,7 +132,7 @@ class BodyLimitsTest {
             Expect.refused(
                     404,
                     "NOT_FOUND",
-                    "there is nothing at /api/v1/nothing",
+                    "no route matches /api/v1/nothing",
                     server.put("/nothing", RAW, body));
         }
     }

@@ -45,7 +45,7 @@ class BrokenHttpTest {
         try (Wire wire = server.wire()) {
             Wire.Received answer = wire.send(request).receive();
 
-            Expect.refused(400, "INVALID_REQUEST", "the request is not HTTP/1.1", answer);
+            Expect.refused(400, "INVALID_REQUEST", "malformed HTTP/1.1 request", answer);
             assertEquals("close", answer.headers().get("Connection"));
         }
     }
@@ -134,7 +134,8 @@ class BrokenHttpTest {
         try (Wire wire = server.wire()) {
             wire.send("PUT /api/v1/kv/a HTTP/1.1\nHost: test\nContent-Type: application/json\n")
                     .send("Content-Length: 1\nContent-Encoding: gzip\n\n");
-            Expect.refused(415, "UNSUPPORTED_MEDIA_TYPE", "send it uncompressed", wire.receive());
+            Expect.refused(
+                    415, "UNSUPPORTED_MEDIA_TYPE", "send the body uncompressed", wire.receive());
         }
     }
 

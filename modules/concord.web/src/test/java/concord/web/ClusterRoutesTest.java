@@ -58,7 +58,8 @@ class ClusterRoutesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "``|the body is empty; it must be a JSON object: {\\\"id\\\": \\\"…\\\", \\\"address\\\":",
+                "``|the body is empty; it must be a JSON object: {\\\"id\\\": \\\"…\\\","
+                        + " \\\"address\\\":",
                 "[]|the body must be a JSON object: {\\\"id\\\":",
                 "{\"id\":\"n2\"}|the body has no field 'address'",
                 "{\"address\":\"h:1\"}|the body has no field 'id'",
@@ -87,7 +88,7 @@ class ClusterRoutesTest {
         Expect.refused(
                 415,
                 "UNSUPPORTED_MEDIA_TYPE",
-                "there is no Content-Type; it must be application/json",
+                "Content-Type is missing; it must be application/json",
                 server.send(server.to("/cluster/members").POST(BodyPublishers.ofString(OTHER))));
         Expect.refused(
                 415,
@@ -109,7 +110,7 @@ class ClusterRoutesTest {
     void a_method_that_the_path_does_not_have(String method, String path, String allowed)
             throws Exception {
         var answer = server.send(server.to(path).method(method, BodyPublishers.noBody()));
-        Expect.refused(405, "METHOD_NOT_ALLOWED", method + " is not possible here", answer);
+        Expect.refused(405, "METHOD_NOT_ALLOWED", method + " is not allowed here", answer);
         assertEquals(allowed, answer.headers().firstValue("Allow").orElseThrow());
     }
 }

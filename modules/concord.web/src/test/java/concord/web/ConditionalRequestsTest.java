@@ -69,7 +69,7 @@ class ConditionalRequestsTest {
         Expect.refused(
                 404,
                 "NOT_FOUND",
-                "there is no key 'b', and the write needs one",
+                "there is no key 'b', but the write requires it to exist",
                 server.put("/kv/b", "{\"value\":0," + condition + "}"));
     }
 

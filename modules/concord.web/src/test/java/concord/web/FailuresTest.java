@@ -82,8 +82,10 @@ class FailuresTest {
         "Overloaded,429,OVERLOADED,why",
         "Unavailable,503,CLUSTER_UNAVAILABLE,why",
         "Timeout,504,TIMEOUT,the write may or may not take effect",
-        "Damaged,500,INTERNAL,internal error; the server's log has the details under the X-Request-Id of this answer",
-        "Bug,500,INTERNAL,internal error; the server's log has the details under the X-Request-Id of this answer",
+        "Damaged,500,INTERNAL,internal error; for details, search the server log for the"
+                + " X-Request-Id of this response",
+        "Bug,500,INTERNAL,internal error; for details, search the server log for the X-Request-Id"
+                + " of this response",
     })
     void have_a_status_each(String failure, int status, String code, String message)
             throws Exception {

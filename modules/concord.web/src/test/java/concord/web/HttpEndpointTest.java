@@ -68,7 +68,7 @@ class HttpEndpointTest {
                     message.startsWith("cannot listen on 127.0.0.1:" + other.getLocalPort() + ": "),
                     message);
             assertTrue(message.contains("in use"), message);
-            assertTrue(message.contains("set http.port to another one"), message);
+            assertTrue(message.contains("set http.port to another port"), message);
         }
     }
 

@@ -92,7 +92,7 @@ class KeysInPathsTest {
     static Stream<Arguments> malformed() {
         return Stream.of(
                 arguments("", "key is empty"),
-                arguments("%", "position 0 is not percent-encoding; write a '%' as %25"),
+                arguments("%", "position 0 is not valid percent-encoding; write a '%' as %25"),
                 arguments("a%2", "'%2' at position 1"),
                 arguments("a%zzb", "'%zz' at position 1"),
                 arguments("a%-1", "'%-1' at position 1"),
@@ -153,7 +153,7 @@ class KeysInPathsTest {
     @Test
     void do_not_end_at_a_raw_hash_sign_unnoticed() throws IOException {
         try (Wire wire = server.wire()) {
-            Expect.refused(400, "INVALID_REQUEST", "write it as %23", put(wire, "a#b"));
+            Expect.refused(400, "INVALID_REQUEST", "encode it as %23", put(wire, "a#b"));
         }
     }
 

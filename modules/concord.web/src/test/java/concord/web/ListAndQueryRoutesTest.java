@@ -115,7 +115,7 @@ class ListAndQueryRoutesTest {
                 "?cursor=!|cursor is '!'; it must be the next_cursor of an answer",
                 "?prefix=a&from=b|prefix is given beside from or to",
                 "?revision=7|revision is 7",
-                "?timeout=soon|timeout is 'soon'; it must be a time",
+                "?timeout=soon|timeout is 'soon'; it must be a duration",
             })
     void a_list_that_is_none(String query, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.get("/kv" + query));
@@ -270,7 +270,7 @@ class ListAndQueryRoutesTest {
         Expect.refused(404, "NOT_FOUND", "by n", server.get("/indexes/by%20n"));
         Expect.refused(404, "NOT_FOUND", "by n", server.get("/indexes/by%20n/lookup?value=1"));
         Expect.refused(
-                400, "INVALID_REQUEST", "give ?value=", server.get("/indexes/by%20n/lookup"));
+                400, "INVALID_REQUEST", "specify ?value=", server.get("/indexes/by%20n/lookup"));
     }
 
     private static List<String> keys(String body) {

@@ -79,7 +79,7 @@ class OperatorPageTest {
     void without_one_there_is_nothing() throws Exception {
         try (TestServer server = new TestServer()) {
             HttpResponse<String> answer = server.send(to(server));
-            Expect.refused(404, "NOT_FOUND", "there is nothing at /metrics", answer);
+            Expect.refused(404, "NOT_FOUND", "no route matches /metrics", answer);
             assertTrue(server.concord().pages().isEmpty());
         }
     }

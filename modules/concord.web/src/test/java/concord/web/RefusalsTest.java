@@ -64,7 +64,8 @@ class RefusalsTest {
                 "{\"value\":1,\"value\":2}|Duplicate field 'value'",
                 "{\"value\":{\"a\":1,\"a\":2}}|Duplicate field 'a'",
                 "{}|the body has no field 'value'; to store a null, send",
-                "{\"val\":1}|unknown field 'val' in the body; allowed: absent, compression, encoding",
+                "{\"val\":1}|unknown field 'val' in the body; allowed: absent, compression,"
+                        + " encoding",
                 "{\"value\":1,\"ttl\":0}|ttl must be a whole number of seconds from 1 to",
                 "{\"value\":1,\"ttl\":1.5}|ttl must be a whole number of seconds from 1 to",
                 "{\"value\":1,\"ttl\":\"5\"}|ttl must be a whole number of seconds from 1 to",
@@ -127,10 +128,11 @@ class RefusalsTest {
             delimiter = '|',
             value = {
                 "text/plain|Content-Type is 'text/plain'",
-                "application/x-www-form-urlencoded|must be application/json with {\\\"value\\\": …}",
+                "application/x-www-form-urlencoded|must be application/json with {\\\"value\\\":"
+                        + " …}",
                 "application/xml; charset=utf-8|Content-Type is 'application/xml'",
                 "application/json; charset=utf-16|the charset of the body is 'utf-16'",
-                ";|there is no Content-Type",
+                ";|Content-Type is missing",
             })
     void a_body_of_another_type(String type, String message) throws Exception {
         Expect.refused(
@@ -145,7 +147,7 @@ class RefusalsTest {
         Expect.refused(
                 415,
                 "UNSUPPORTED_MEDIA_TYPE",
-                "there is no Content-Type; it must be application/json",
+                "Content-Type is missing; it must be application/json",
                 server.send(server.to("/kv/a").PUT(BodyPublishers.ofString("{\"value\":1}"))));
     }
 
@@ -161,7 +163,7 @@ class RefusalsTest {
                 "consistncy=strong|unknown query parameter 'consistncy'; allowed here: consistency",
                 "b=1&a=2|unknown query parameter 'a', 'b'; allowed here: consistency",
                 "return_previous=true|unknown query parameter 'return_previous'",
-                "consistency=%zz|query: '%zz' at position 0 is not percent-encoding",
+                "consistency=%zz|query: '%zz' at position 0 is not valid percent-encoding",
                 "consistency=%C3|query: the percent-decoded bytes are not UTF-8",
                 "consistency=\"strong\"|consistency is '\\\"strong\\\"'; it must be",
                 "=|unknown query parameter ''",
@@ -187,7 +189,7 @@ class RefusalsTest {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
-                "unknown query parameter 'x'; none is allowed here",
+                "unknown query parameter 'x'; this route takes no parameters",
                 server.get("/health?x=1"));
     }
 
@@ -220,7 +222,7 @@ class RefusalsTest {
     void a_path_that_is_not_there(String path) throws Exception {
         try (Wire wire = server.wire()) {
             wire.send("GET " + path + " HTTP/1.1\nHost: test\n\n");
-            Expect.refused(404, "NOT_FOUND", "there is nothing at " + path, wire.receive());
+            Expect.refused(404, "NOT_FOUND", "no route matches " + path, wire.receive());
         }
     }
 
@@ -246,7 +248,7 @@ class RefusalsTest {
             wire.send(method + " /api/v1" + path + " HTTP/1.1\nHost: test\n\n");
             Wire.Received answer = wire.receive();
 
-            Expect.refused(405, "METHOD_NOT_ALLOWED", method + " is not possible here", answer);
+            Expect.refused(405, "METHOD_NOT_ALLOWED", method + " is not allowed here", answer);
             assertEquals(allowed, answer.headers().get("Allow"));
         }
     }

@@ -71,8 +71,8 @@ class TlsErrorsTest {
                 "tls.key is set and tls.cert is not; set both for TLS, or neither",
                 refusal(Map.of("tls.key", "key.pem")));
         assertEquals(
-                "tls.client-ca is set and tls.cert and tls.key are not; clients show certificates"
-                        + " only to a server that has its own; set those two as well, or none",
+                "tls.client-ca is set and tls.cert and tls.key are not; client certificates require"
+                        + " a server certificate; set those two as well, or none",
                 refusal(Map.of("tls.client-ca", "ca.pem")));
         assertTrue(
                 refusal(Map.of("tls.client-auth", "optional"))
@@ -85,9 +85,8 @@ class TlsErrorsTest {
         assertEquals(
                 "tls.client-auth is '"
                         + clientAuth
-                        + "' and tls.client-ca is not set; set it to the certificate of the"
-                        + " authority that signs those of clients, in PEM, or tls.client-auth to"
-                        + " none",
+                        + "' and tls.client-ca is not set; set it to the CA certificate (PEM) that"
+                        + " signs client certificates, or set tls.client-auth to none",
                 refusal(with("tls.client-auth", clientAuth)));
     }
 
@@ -98,8 +97,8 @@ class TlsErrorsTest {
                         ConcordException.InvalidRequest.class,
                         () -> settings(Map.of("tls.client-auth", "maybe")));
         assertEquals(
-                "tls.client-auth is 'maybe'; it must be one of none, optional, required; nothing is"
-                        + " required with tls.client-ca and none without",
+                "tls.client-auth is 'maybe'; it must be one of none, optional, required; if empty,"
+                        + " required when tls.client-ca is set and none otherwise",
                 refused.getMessage());
     }
 
@@ -140,7 +139,8 @@ class TlsErrorsTest {
                 directory.resolve("key.pem"),
                 "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----");
         assertEquals(
-                "tls.key DIR/key.pem is encrypted, and nobody is there to type its password; convert"
+                "tls.key DIR/key.pem is encrypted, and nobody is there to type its password;"
+                        + " convert"
                         + " it: openssl pkcs8 -topk8 -nocrypt -in DIR/key.pem -out key.pem, and let"
                         + " only the user that runs Concord read that",
                 refusal(with()));

@@ -221,7 +221,7 @@ class WatchRoutesTest {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
-                "key is given beside prefix",
+                "key cannot be combined with prefix",
                 server.get("/watch?key=a&prefix=b"));
     }
 

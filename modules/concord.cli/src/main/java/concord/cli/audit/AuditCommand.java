@@ -44,14 +44,17 @@ abstract class AuditCommand implements Callable<Integer> {
         this.spec = CommandSpec.wrapWithoutInspection(this).name(name);
         spec.addOption(HelpOption.create());
         option(ConfigurationFile.OPTION, "FILE", ConfigurationFile.DESCRIPTION);
-        option(DATA_DIR, "DIR", "The member's data directory, whose directory 'audit' is read.");
-        option(AUDIT_DIR, "DIR", "The directory of the audit trail, when it is another.");
+        option(
+                DATA_DIR,
+                "DIR",
+                "Data directory of the member; the trail is in its 'audit' subdirectory.");
+        option(AUDIT_DIR, "DIR", "Directory of the audit trail, if it is stored elsewhere.");
         spec.usageMessage()
                 .width(100)
                 .abbreviateSynopsis(true)
                 .sortOptions(false)
                 .description(description, "")
-                .footer("", "Exit codes: 0 done, 1 failed or broken, 2 wrong arguments.");
+                .footer("", "Exit codes: 0 success, 1 failure or broken trail, 2 usage error.");
     }
 
     /// The command as picocli wants it.
@@ -82,8 +85,7 @@ abstract class AuditCommand implements Callable<Integer> {
                 OptionSpec.builder(OUTPUT, "-o")
                         .type(String.class)
                         .paramLabel("FORM")
-                        .description(
-                                "How the answer looks: table, for people, or json. Default: table.")
+                        .description("Output format: table or json. Default: table.")
                         .build());
     }
 
@@ -140,7 +142,7 @@ abstract class AuditCommand implements Callable<Integer> {
                         .findFirst()
                         .orElseThrow(() ->
                                 new ConcordException.NotFound(
-                                        "the module concord.audit is not linked here"));
+                                        "this image does not include the module concord.audit"));
         return reader.read(settings());
     }
 

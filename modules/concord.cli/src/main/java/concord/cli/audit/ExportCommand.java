@@ -24,9 +24,9 @@ final class ExportCommand extends AuditCommand {
         super(
                 place,
                 "export",
-                "Gives out every line that is kept, the oldest first, byte for byte, so that the"
-                        + " chain can be checked elsewhere.");
-        option(FILE, "FILE", "A new file to write to; without it the lines are printed.");
+                "Exports the audit trail byte for byte, oldest line first, so that its hash chain"
+                        + " can be verified elsewhere.");
+        option(FILE, "FILE", "File to create. Default: standard output.");
     }
 
     @Override
@@ -47,7 +47,7 @@ final class ExportCommand extends AuditCommand {
             return ExitCode.OK;
         } catch (FileAlreadyExistsException e) {
             throw new ConcordException.ConditionFailed(
-                    e.getFile() + " is there already; choose another name, or remove it");
+                    e.getFile() + " already exists; choose another name, or remove it");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -61,10 +61,7 @@ final class ExportCommand extends AuditCommand {
             out.print(each.next() + "\n");
         }
         if (out.checkError()) { // which flushes
-            terminal()
-                    .complain(
-                            "the output could not be written to its end: what is there is not"
-                                    + " the whole trail");
+            terminal().complain("cannot write the output: the exported trail is incomplete");
             return ExitCode.FAILED;
         }
         return ExitCode.OK;

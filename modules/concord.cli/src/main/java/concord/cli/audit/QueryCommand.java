@@ -19,15 +19,18 @@ final class QueryCommand extends AuditCommand {
         super(
                 place,
                 "query",
-                "Shows what the member was asked, by whom, from where and with what result. It reads"
-                        + " line by line, however large the trail is.");
-        option("--operation", "NAME", "Only this operation, such as kv.put, or all of kv.*.");
-        option("--from", "TIME", "Nothing older: 2026-11-26T10:00:00Z, or a day in UTC.");
-        option("--to", "TIME", "Nothing from then on.");
-        option("--user", "ID", "Only by this token.");
-        option("--result", "RESULT", "Only what ended so: ok, or an error code.");
-        option("--limit", "N", "How many at most. Default: " + LIMIT + "; 'none' is all.");
-        option("--order", "ORDER", "desc for the newest first, or asc. Default: desc.");
+                "Lists audit events: operation, caller, origin and result. Streams the trail, so it"
+                        + " can be of any size.");
+        option("--operation", "NAME", "Filters by operation, such as kv.put or kv.*.");
+        option("--from", "TIME", "Start time, inclusive: 2026-11-26T10:00:00Z, or a date in UTC.");
+        option("--to", "TIME", "End time, exclusive.");
+        option("--user", "ID", "Filters by token id.");
+        option("--result", "RESULT", "Filters by result: ok, or an error code.");
+        option(
+                "--limit",
+                "N",
+                "Maximum number of events, or 'none' for no limit. Default: " + LIMIT + ".");
+        option("--order", "ORDER", "Sort order: desc (newest first) or asc. Default: desc.");
         outputOption();
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 final class StatsCommand extends AuditCommand {
 
     StatsCommand(Place place) {
-        super(place, "stats", "Counts the lines of the trail by operation and by result.");
+        super(place, "stats", "Counts audit events by operation and by result.");
         outputOption();
     }
 

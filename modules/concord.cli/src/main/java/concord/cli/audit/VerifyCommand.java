@@ -21,13 +21,13 @@ final class VerifyCommand extends AuditCommand {
         super(
                 place,
                 "verify",
-                "Checks the chain from the oldest line to the newest, and names the first line that"
-                        + " breaks it.");
+                "Verifies the hash chain of the audit trail and reports the first line that breaks"
+                        + " it.");
         option(
                 ANCHOR,
                 "SEQUENCE:HASH",
-                "Points that were noted before, separated by commas: also finds a trail that was"
-                        + " rewritten as a whole.");
+                "Comma-separated anchors saved from earlier runs. They also detect a trail that was"
+                        + " rewritten entirely.");
         outputOption();
     }
 
@@ -55,18 +55,18 @@ final class VerifyCommand extends AuditCommand {
                 .ifPresent(fault ->
                         terminal()
                                 .complain(
-                                        "the audit trail is broken, at "
+                                        "the audit trail is broken at "
                                                 + fault
                                                 + "\n"
                                                 + verdict.lines()
-                                                + " lines before that hold"));
+                                                + " lines before that are intact"));
         return verdict.holds() ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private void tell(AuditVerdict verdict) {
         terminal()
                 .tell(
-                        "The audit trail holds: "
+                        "The audit trail is intact: "
                                 + verdict.lines()
                                 + " lines in "
                                 + verdict.files()
@@ -78,10 +78,10 @@ final class VerifyCommand extends AuditCommand {
         if (verdict.unfinishedBytes() > 0) {
             terminal()
                     .tell(
-                            "  at its end    "
+                            "  partial line  "
                                     + verdict.unfinishedBytes()
-                                    + " bytes of a line that is being written, or that a crash has"
-                                    + " cut short");
+                                    + " bytes at the end, still being written or truncated by a"
+                                    + " crash");
         }
         verdict.unchecked()
                 .forEach(anchor ->
@@ -89,13 +89,12 @@ final class VerifyCommand extends AuditCommand {
                                 .tell(
                                         "  not checked   "
                                                 + anchor
-                                                + ", which is before the oldest line that is"
-                                                + " kept"));
+                                                + ", which precedes the oldest retained line"));
         terminal().tell("  newest line   " + verdict.last());
         terminal()
                 .tell(
-                        "  next          note it where this machine cannot change it, and give it to"
-                                + " --anchor next time");
+                        "  next          save it where this machine cannot change it, and pass it"
+                                + " to --anchor next time");
     }
 
     private static ObjectNode json(AuditVerdict verdict) {

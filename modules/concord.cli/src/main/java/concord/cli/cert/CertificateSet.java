@@ -58,13 +58,13 @@ record CertificateSet(Instant until, Map<String, String> files) {
         static ExistsException of(List<Path> paths) {
             return new ExistsException(
                     paths.stream().map(Path::toString).collect(Collectors.joining(", "))
-                            + (paths.size() == 1 ? " is" : " are")
-                            + " there already",
+                            + " already"
+                            + (paths.size() == 1 ? " exists" : " exist"),
                     true);
         }
 
         static ExistsException ofOther(Path authority) {
-            return new ExistsException(authority + " is of another authority", false);
+            return new ExistsException(authority + " belongs to a different CA", false);
         }
 
         /// Whether `--force` helps.
@@ -98,7 +98,11 @@ record CertificateSet(Instant until, Map<String, String> files) {
         Instant end = authority.own().certificate().getNotAfter().toInstant();
         if (!end.isAfter(now)) {
             throw new ConcordException.OpenFailed(
-                    "authority " + folder.resolve(CA) + " expired at " + end + "; make another");
+                    "the CA certificate "
+                            + folder.resolve(CA)
+                            + " expired at "
+                            + end
+                            + "; generate a new CA");
         }
         Instant wanted = now.plus(life).truncatedTo(ChronoUnit.SECONDS);
         Map<String, String> files = new LinkedHashMap<>();

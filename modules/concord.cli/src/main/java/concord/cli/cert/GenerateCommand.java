@@ -61,7 +61,7 @@ public final class GenerateCommand implements Callable<Integer> {
                         .type(Path.class)
                         .paramLabel("DIR")
                         .description(
-                                "Where the files go; made when it is missing. Default: "
+                                "Output directory, created if missing. Default: "
                                         + OUT_DEFAULT
                                         + ".")
                         .build());
@@ -72,39 +72,37 @@ public final class GenerateCommand implements Callable<Integer> {
                         .arity("1")
                         .paramLabel("NAME")
                         .description(
-                                "A name or an address under which the server is reached, besides"
-                                        + " localhost, 127.0.0.1 and ::1; may be given more than"
-                                        + " once.")
+                                "Host name or IP address of the server, in addition to localhost,"
+                                        + " 127.0.0.1 and ::1. Repeatable.")
                         .build());
         spec.addOption(
                 OptionSpec.builder(AUTHORITY)
                         .type(Path.class)
                         .paramLabel("DIR")
                         .description(
-                                "Where the authority is that signs: ca.pem and ca-key.pem, as they"
-                                        + " were made before. Its key is not copied. Without it a"
-                                        + " new one is made.")
+                                "Directory with the ca.pem and ca-key.pem of an existing CA to sign"
+                                        + " with. Its key is not copied. Default: create a new CA.")
                         .build());
         spec.addOption(
                 OptionSpec.builder(DAYS)
                         .type(Integer.class)
                         .paramLabel("N")
-                        .description("For how long they are valid. Default: " + DAYS_DEFAULT + ".")
+                        .description("Validity in days. Default: " + DAYS_DEFAULT + ".")
                         .build());
         spec.addOption(
                 OptionSpec.builder(FORCE)
                         .type(boolean.class)
-                        .description("Takes the place of files that are there already.")
+                        .description("Overwrites existing files.")
                         .build());
         spec.addOption(Answer.option());
         spec.usageMessage()
                 .width(100)
                 .sortOptions(false)
                 .description(
-                        "Makes an authority, a certificate for servers and one for clients, with"
-                                + " their keys, in PEM files. For development: the authority's key"
-                                + " lies beside the others. More members get their certificates from"
-                                + " the same authority with --ca.",
+                        "Generates a certificate authority (CA), a server certificate and a client"
+                                + " certificate, with their keys, as PEM files. For development"
+                                + " only: the CA key is stored with the other files. Use --ca to"
+                                + " issue certificates for more members from the same CA.",
                         "")
                 .footer(
                         "",
@@ -112,7 +110,7 @@ public final class GenerateCommand implements Callable<Integer> {
                         "  concord cert generate --host db.example.com",
                         "  concord cert generate --ca certs --out n2 --host n2.example.com",
                         "",
-                        "Exit codes: 0 made, 1 refused or failed, 2 wrong arguments.");
+                        "Exit codes: 0 success, 1 failure, 2 usage error.");
     }
 
     @Override
@@ -154,11 +152,11 @@ public final class GenerateCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         } catch (CertificateSet.ExistsException e) {
             terminal.complain(
-                    e.getMessage() + ", nothing was made; " + whatToDo(e, out, authority));
+                    e.getMessage() + ", nothing was generated; " + whatToDo(e, out, authority));
         } catch (ConcordException.OpenFailed e) {
-            terminal.complain("not made: " + e.getMessage());
+            terminal.complain("cannot generate certificates: " + e.getMessage());
         } catch (IOException e) {
-            terminal.complain("not made: " + reason(e));
+            terminal.complain("cannot generate certificates: " + reason(e));
         }
         return ExitCode.FAILED;
     }
@@ -174,9 +172,7 @@ public final class GenerateCommand implements Callable<Integer> {
                         && Files.exists(folder.resolve(CertificateSet.CA))
                         && Files.exists(folder.resolve(CertificateSet.CA_KEY));
         return other
-                + (hasAuthority
-                        ? " with " + AUTHORITY + " " + shell(out) + " for one more of its authority"
-                        : "")
+                + (hasAuthority ? " with " + AUTHORITY + " " + shell(out) + " to reuse its CA" : "")
                 + ", or "
                 + FORCE
                 + (authority.isPresent() ? " to replace them" : " to replace all six files");
@@ -194,8 +190,8 @@ public final class GenerateCommand implements Callable<Integer> {
 
     private static String text(Path out, Path authority, List<String> hosts, CertificateSet made) {
         return """
-        Made for development, valid until %s:
-          %s and %s: the authority
+        Generated development certificates, valid until %s:
+          %s and %s: the certificate authority
           %s and %s: a server or member, as %s
           %s and %s: a client
 
@@ -203,11 +199,11 @@ public final class GenerateCommand implements Callable<Integer> {
           concord start --tls-cert %4$s --tls-key %5$s
           curl --cacert %2$s https://localhost:4000/api/v1/health
 
-        HTTP, only for clients with a certificate:
+        HTTP with client certificates (mutual TLS):
           concord start --tls-cert %4$s --tls-key %5$s --tls-client-ca %2$s
           curl --cacert %2$s --cert %7$s --key %8$s https://localhost:4000/api/v1/health
 
-        Between the members of a cluster, in addition on each:
+        For TLS between cluster members, add on each member:
           --raft-tls-cert %4$s --raft-tls-key %5$s --raft-tls-ca %2$s\
         """
                 .formatted(

@@ -54,8 +54,8 @@ public final class RecoverCommand implements Callable<Integer> {
                         .paramLabel("IDS")
                         .required(true)
                         .description(
-                                "All other members of the cluster, such as n2,n3. None of them may"
-                                        + " ever come back with its data.")
+                                "All other members of the cluster, such as n2,n3. They must never"
+                                        + " be restarted with their old data.")
                         .build());
         spec.addOption(Answer.option());
         options.addTo(spec);
@@ -64,18 +64,16 @@ public final class RecoverCommand implements Callable<Integer> {
                 .abbreviateSynopsis(true)
                 .sortOptions(false)
                 .description(
-                        "Makes a new cluster of one member from the data of a stopped member, when a"
-                                + " majority of its cluster is lost for good. What the lost members"
-                                + " had acknowledged without this one is gone. Works on data.dir,"
-                                + " which has to be the member's; give the settings that it is"
-                                + " started with.",
+                        "Creates a single-member cluster from the data of a stopped member, after a"
+                                + " permanent loss of quorum. Acknowledged writes that had not"
+                                + " reached this member are lost. Modifies the member's data.dir;"
+                                + " pass the same settings as to 'concord start'.",
                         "")
                 .footer(
                         "",
                         SettingOptions.LAYERS,
                         "",
-                        "Exit codes: 0 recovered, 1 refused or failed, 2 wrong"
-                                + " arguments or configuration.");
+                        "Exit codes: 0 success, 1 failure, 2 usage or configuration error.");
     }
 
     @Override
@@ -88,8 +86,7 @@ public final class RecoverCommand implements Callable<Integer> {
             settings = options.settings(spec);
             lost = lost();
         } catch (ConcordException.InvalidRequest | UsageException e) {
-            terminal.complain(
-                    "the arguments are not valid, nothing was changed:\n" + e.getMessage());
+            terminal.complain("invalid arguments, nothing was changed:\n" + e.getMessage());
             return ExitCode.USAGE;
         }
         try (Log _ = Log.open(settings, terminal.err())) {
@@ -100,7 +97,7 @@ public final class RecoverCommand implements Callable<Integer> {
         } catch (IOException e) {
             return ExitCode.OK; // it is recovered, and nobody is there to be told
         } catch (ConcordException e) {
-            terminal.complain("not recovered: " + e.getMessage());
+            terminal.complain("recovery failed: " + e.getMessage());
             return ExitCode.FAILED;
         }
     }
@@ -111,13 +108,11 @@ public final class RecoverCommand implements Callable<Integer> {
             Optional<String> owner = DataOwner.stranger(data);
             if (owner.isPresent()) {
                 throw new ConcordException.ConditionFailed(
-                        ("nothing was changed: %s belongs to %s, who could not open what another"
-                                        + " user writes there; do it as that one:"
-                                        + " runuser -u %2$s -- concord cluster recover …")
+                        ("nothing was changed: %s belongs to %s, who could not open files written by another user; run as the owner: runuser -u %2$s -- concord cluster recover …")
                                 .formatted(data, owner.get()));
             }
         } catch (IOException e) {
-            throw new ConcordException.Unavailable("cannot look at " + data + ": " + e, e);
+            throw new ConcordException.Unavailable("cannot access " + data + ": " + e, e);
         }
     }
 
@@ -143,11 +138,11 @@ public final class RecoverCommand implements Callable<Integer> {
         String node = settings.get(Settings.NODE_ID);
         return """
         Recovered: %s is the only member of a new cluster.
-          has          %d keys at revision %d, all of the log up to index %d
+          has          %d keys at revision %d, the complete log up to index %d
           new cluster  %s
           old cluster  %s, kept in %s
-          next         start %s, then add others, each with an empty data.dir; no member of\
-         the old cluster may be started with its old data\
+          next         start %s, then add other members, each with an empty data.dir; never start a\
+         member of the old cluster with its old data\
         """
                 .formatted(
                         node,

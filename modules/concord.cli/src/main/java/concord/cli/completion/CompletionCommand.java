@@ -16,7 +16,7 @@ public final class CompletionCommand {
     private static final String AT_FIRST_USE =
             """
 
-            # A file of $fpath is read when concord is completed for the first time, which goes on here.
+            # zsh autoloads this file from $fpath during the first completion; finish that completion here.
             if [ "${funcstack[1]-}" = _concord ]; then
               _bash_complete -o default -F _complete_concord
             fi\
@@ -26,8 +26,8 @@ public final class CompletionCommand {
 
     /// The command, which describes the program that it is part of.
     public static CommandSpec of(Shell shell) {
-        return Command.local(shell, "completion", "Prints a script that completes commands.")
-                .parameter(SHELL, "Which shell: bash or zsh.")
+        return Command.local(shell, "completion", "Prints a shell completion script.")
+                .parameter(SHELL, "The shell: bash or zsh.")
                 .example("source <(concord completion bash)")
                 .runs(call -> {
                     String name = call.parameter(SHELL);

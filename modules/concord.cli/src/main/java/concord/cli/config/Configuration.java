@@ -78,7 +78,7 @@ public final class Configuration {
                     } else if (mustBeSetting(variable)) {
                         faults.add(
                                 variable
-                                        + " is set, but no setting has that variable; "
+                                        + " is set, but matches no setting; "
                                         + Suggestion.of(variable, byVariable.keySet()));
                     }
                 });
@@ -122,7 +122,7 @@ public final class Configuration {
             if (option.startsWith("-")) {
                 faults.add(option + " is not an option; " + Suggestion.of(option, options));
             } else if (!mayBeValue) {
-                faults.add("'" + argument + "' is one argument too many");
+                faults.add("unexpected argument '" + argument + "'");
             }
             mayBeValue = argument.startsWith("-") && !argument.contains("=");
         }

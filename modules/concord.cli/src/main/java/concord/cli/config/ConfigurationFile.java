@@ -22,8 +22,8 @@ public final class ConfigurationFile {
 
     /// What the option is, for the help of a command.
     public static final String DESCRIPTION =
-            "The configuration file. Without it, the one that CONCORD_CONFIG names, or concord.yaml"
-                    + " in the working directory when there is one.";
+            "Configuration file. Default: CONCORD_CONFIG, or concord.yaml in the working directory"
+                    + " if it exists.";
 
     private static final String VARIABLE = "CONCORD_CONFIG";
 
@@ -53,8 +53,8 @@ public final class ConfigurationFile {
                     .ifPresent(name -> {
                         throw new ConcordException.InvalidRequest(
                                 name
-                                        + ": a file of this name is not read; call it concord.yaml,"
-                                        + " or name it with "
+                                        + ": this file is not loaded automatically; rename it to"
+                                        + " concord.yaml, or pass it with "
                                         + OPTION);
                     });
         }

@@ -18,10 +18,10 @@ public final class SettingOptions {
 
     /// Where settings can stand, for the help of a command.
     public static final String LAYERS =
-            "Every setting can stand in the configuration file ('http: {port: 4000}'"
-                    + " or 'http.port: 4000'), in the environment (CONCORD_HTTP_PORT=4000)"
-                    + " and here (--http-port 4000). The environment covers the file,"
-                    + " options cover both.";
+            "Every setting can be given in the configuration file ('http: {port: 4000}' or"
+                    + " 'http.port: 4000'), in the environment (CONCORD_HTTP_PORT=4000) or as an"
+                    + " option (--http-port 4000). Options override the environment, which"
+                    + " overrides the file.";
 
     private final Map<String, String> environment;
     private final Path directory;

@@ -25,7 +25,7 @@ final class Suggestion {
     static String of(String given, Collection<String> names) {
         List<String> near = near(given, names);
         return near.isEmpty()
-                ? "'concord start --help' lists what there is"
+                ? "'concord start --help' lists all settings"
                 : near.stream().collect(Collectors.joining(" or ", "did you mean ", "?"));
     }
 

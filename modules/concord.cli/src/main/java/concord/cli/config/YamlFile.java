@@ -62,11 +62,11 @@ final class YamlFile {
         try {
             root().ifPresent(root -> section("", root, values, faults));
         } catch (NoSuchFileException _) {
-            faults.found(0, "there is no such file");
+            faults.found(0, "no such file");
         } catch (CharacterCodingException _) {
-            faults.found(0, "it is not text in UTF-8; save it as UTF-8");
+            faults.found(0, "not valid UTF-8; save the file as UTF-8");
         } catch (IOException e) {
-            faults.found(0, "it cannot be read (" + e + ")");
+            faults.found(0, "cannot read the file (" + e + ")");
         } catch (MarkedYamlEngineException e) {
             faults.found(line(e.getProblemMark()), "not valid YAML: " + problem(e));
         } catch (YamlEngineException e) {
@@ -88,7 +88,7 @@ final class YamlFile {
     private void section(String prefix, Node node, Values values, Faults faults) {
         if (!(node instanceof MappingNode mapping) || node.isRecursive()) {
             if (!isNull(node)) {
-                faults.found(line(node), "there must be settings here, such as 'http.port: 4000'");
+                faults.found(line(node), "expected settings, such as 'http.port: 4000'");
             }
             return;
         }
@@ -96,8 +96,7 @@ final class YamlFile {
             if (tuple.getKeyNode() instanceof ScalarNode key) {
                 entry(prefix + key.getValue(), line(key), tuple.getValueNode(), values, faults);
             } else {
-                faults.found(
-                        line(tuple.getKeyNode()), "the name of a setting must be a plain text");
+                faults.found(line(tuple.getKeyNode()), "a setting name must be a plain string");
             }
         }
     }
@@ -131,7 +130,7 @@ final class YamlFile {
         if (earlier == null) {
             values.given(line, name, text);
         } else {
-            faults.found(line, name + " was given before, in line " + earlier);
+            faults.found(line, name + " is already set on line " + earlier);
         }
     }
 
@@ -142,10 +141,10 @@ final class YamlFile {
             problem = e.getContext() + ", " + problem;
         }
         if (problem.contains("found character '`'")) {
-            return "this is a Markdown fence; leave out the lines with ```";
+            return "this is a Markdown code fence; remove the lines with ```";
         }
         if (problem.contains("found another document")) {
-            return problem + "; leave out the lines '---' and what follows";
+            return problem + "; remove the '---' line and everything after it";
         }
         return problem.contains("alias") || problem.contains("found ':'")
                 ? problem + "; put the value in quotes"

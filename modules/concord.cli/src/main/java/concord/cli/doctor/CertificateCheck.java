@@ -67,7 +67,7 @@ record CertificateCheck(Instant now) {
         return Optional.of(
                 Finding.failed(
                         side,
-                        "%s %s not set, and others of %s.* are"
+                        "%s %s not set, but other %s.* settings are"
                                 .formatted(
                                         String.join(" and ", missing),
                                         missing.size() == 1 ? "is" : "are",
@@ -83,21 +83,21 @@ record CertificateCheck(Instant now) {
         } catch (ConcordException.OpenFailed e) {
             String[] parts = String.valueOf(e.getMessage()).split("; ", 2);
             return Finding.failed(
-                    check, parts[0], parts.length > 1 ? parts[1] : "set it to a file that can");
+                    check, parts[0], parts.length > 1 ? parts[1] : "set it to a readable PEM file");
         }
         List<String> warnings = inspected.warnings(now);
         if (!warnings.isEmpty()) {
             return Finding.failed(
                     check,
                     String.join("; ", warnings),
-                    "put a new certificate in its place; no restart is needed");
+                    "replace the certificate; no restart is needed");
         }
         Optional<String> uncovered = host.filter(name -> !inspected.covers(name));
         if (uncovered.isPresent()) {
             String found =
-                    "the certificate is for %s, and not for %s"
+                    "the certificate is for %s, not for %s"
                             .formatted(String.join(", ", inspected.hosts()), uncovered.get());
-            String advice = "make one that names " + uncovered.get();
+            String advice = "issue a certificate that includes " + uncovered.get();
             return files.mutual()
                     ? Finding.failed(check, found, advice)
                     : Finding.warning(check, found, advice);
@@ -107,7 +107,7 @@ record CertificateCheck(Instant now) {
                 ? Finding.warning(
                         check,
                         until + ", in less than " + SOON.toDays() + " days",
-                        "renew it; the files are read anew without a restart")
+                        "renew it; the files are reloaded without a restart")
                 : Finding.ok(check, until + ", for " + String.join(", ", inspected.hosts()));
     }
 }

@@ -43,15 +43,17 @@ record ClusterCheck(List<Answered> answered) {
         if (each.status().isEmpty()) {
             return Finding.warning(
                     check,
-                    each.endpoint() + " answers, and tells no more: " + each.refusal(),
-                    "give a token with CONCORD_TOKEN, --token-file or --token");
+                    each.endpoint()
+                            + " is reachable, but refused the status request: "
+                            + each.refusal(),
+                    "pass a token with CONCORD_TOKEN, --token-file or --token");
         }
         JsonNode status = each.status().get();
         String who = each.name() + " at " + each.endpoint() + ", " + text(status, "role");
         return status.path("ready").asBoolean()
                 ? Finding.ok(check, who)
                 : Finding.failed(
-                        check, who + ", does not serve: " + text(status, "problem"), "see its log");
+                        check, who + ", not ready: " + text(status, "problem"), "check its log");
     }
 
     private static Finding leader(List<JsonNode> statuses) {
@@ -64,15 +66,15 @@ record ClusterCheck(List<Answered> answered) {
             case 0 ->
                     Finding.failed(
                             "leader",
-                            "there is none",
-                            "start the members that are missing; when a majority is lost for good,"
-                                    + " 'concord cluster recover --help'");
+                            "no leader",
+                            "start the missing members; if quorum is lost permanently, see 'concord"
+                                    + " cluster recover --help'");
             case 1 -> Finding.ok("leader", leaders.first());
             default ->
                     Finding.warning(
                             "leader",
-                            "members name different ones: " + String.join(", ", leaders),
-                            "ask again in a moment; if it stays so, look at the network between"
+                            "members report different leaders: " + String.join(", ", leaders),
+                            "try again in a moment; if this persists, check the network between"
                                     + " them");
         };
     }
@@ -101,25 +103,25 @@ record ClusterCheck(List<Answered> answered) {
             }
         }
         int spare = answer - (voters / 2 + 1);
-        String found = answer + " of " + voters + " voters answer";
+        String found = answer + " of " + voters + " voters reachable";
         if (spare < 0) {
             return Finding.failed(
-                    "quorum", found + ": writes stop", "start " + String.join(", ", silent));
+                    "quorum",
+                    found + ": no quorum, writes fail",
+                    "start " + String.join(", ", silent));
         }
         if (!silent.isEmpty()) {
             return Finding.warning(
                     "quorum",
                     found
                             + (spare == 0
-                                    ? ": one more lost and writes stop"
-                                    : ": " + spare + " more may be lost"),
-                    "start "
-                            + String.join(", ", silent)
-                            + ", or put another in its place with 'concord cluster replace'");
+                                    ? ": one more failure stops writes"
+                                    : ": " + spare + " more can fail"),
+                    "start " + String.join(", ", silent) + ", or use 'concord cluster replace'");
         }
         return Finding.ok(
                 "quorum",
-                found + (spare == 0 ? ": none may be lost" : ": " + spare + " may be lost"));
+                found + (spare == 0 ? ": no fault tolerance" : ": " + spare + " can fail"));
     }
 
     private static Finding lag(JsonNode members) {
@@ -140,7 +142,7 @@ record ClusterCheck(List<Answered> answered) {
                 ? Finding.warning(
                         "lag",
                         found,
-                        "ask again; if it grows, look at its disk, its processors and its network")
+                        "try again; if the lag grows, check the member's disk, CPU and network")
                 : Finding.ok("lag", found);
     }
 
@@ -157,9 +159,9 @@ record ClusterCheck(List<Answered> answered) {
                 : Finding.warning(
                         "versions",
                         byMember.entrySet().stream()
-                                .map(each -> each.getKey() + " has " + each.getValue())
+                                .map(each -> each.getKey() + " runs " + each.getValue())
                                 .collect(Collectors.joining(", ")),
-                        "finish the upgrade, one member after the other");
+                        "finish the upgrade, one member at a time");
     }
 
     /// Between the members, where there are several; with the clock here, where there is one.
@@ -178,7 +180,9 @@ record ClusterCheck(List<Answered> answered) {
                                 error.toMillis());
         return apart.minus(error).compareTo(CLOCKS_APART) > 0
                 ? Finding.warning(
-                        "clocks", found, "let chrony, ntpd or systemd-timesyncd set the clocks")
+                        "clocks",
+                        found,
+                        "synchronize the clocks with chrony, ntpd or systemd-timesyncd")
                 : Finding.ok("clocks", found);
     }
 

@@ -54,14 +54,14 @@ record DataCheck(
             return Finding.failed(
                     CHECK,
                     isThere
-                            ? data + " cannot be written by " + user
-                            : data + " is not there, and " + existing + " cannot be written",
+                            ? data + " is not writable by " + user
+                            : data + " does not exist, and " + existing + " is not writable",
                     isThere
                             ? "change its owner or mode, or run Concord as its owner"
-                            : "make it: install -d -m 700 -o " + user + " " + data);
+                            : "create it: install -d -m 700 -o " + user + " " + data);
         }
         if (!isThere) {
-            return Finding.ok(CHECK, data + " is not there yet; the start makes it");
+            return Finding.ok(CHECK, data + " does not exist yet; it is created at startup");
         }
         Optional<Finding> other = ofOther();
         if (other.isPresent()) {
@@ -75,12 +75,16 @@ record DataCheck(
         return stranger.isPresent()
                 ? Finding.warning(
                         CHECK,
-                        data + " belongs to " + stranger.get() + ", and this is " + user,
+                        data
+                                + " belongs to "
+                                + stranger.get()
+                                + ", but the current user is "
+                                + user,
                         "start the member as "
                                 + stranger.get()
-                                + ", who could not read files of "
+                                + ", who could not read files created by "
                                 + user)
-                : Finding.ok(CHECK, data + " can be written");
+                : Finding.ok(CHECK, data + " is writable");
     }
 
     /// That the directory is another member's, which the start refuses.
@@ -96,9 +100,9 @@ record DataCheck(
                 return Optional.of(
                         Finding.failed(
                                 CHECK,
-                                "%s belongs to %s '%s', and %s is '%s'"
+                                "%s belongs to %s '%s', but %s is '%s'"
                                         .formatted(data, name, theirs, name, names.get(name)),
-                                "set " + name + " back, or use another data.dir"));
+                                "restore the original " + name + ", or use another data.dir"));
             }
         }
         return Optional.empty();
@@ -106,12 +110,12 @@ record DataCheck(
 
     private Finding held() {
         return switch (lock.state()) {
-            case FREE -> Finding.ok(LOCK, "free, no member runs with it");
+            case FREE -> Finding.ok(LOCK, "free, no member is using the directory");
             case HELD -> Finding.ok(LOCK, "held by " + lock.member());
             case HIDDEN ->
                     Finding.warning(
                             LOCK,
-                            "it cannot be looked at",
+                            "cannot access the lock file",
                             "run this as the user that runs Concord, or as root");
         };
     }
@@ -124,7 +128,7 @@ record DataCheck(
             return Finding.failed(
                     ROOM,
                     found + ", less than limits.disk-reserve: writes are refused",
-                    "free some space, or give data.dir a larger disk");
+                    "free some space, or move data.dir to a larger disk");
         }
         if (usable < reserveBytes + 2 * logBytes) {
             return Finding.warning(
@@ -135,7 +139,7 @@ record DataCheck(
         return disk.type().equals("tmpfs")
                 ? Finding.warning(
                         ROOM,
-                        found + ", which is memory: the data is gone with the machine",
+                        found + ", which is in memory: a reboot loses the data",
                         "set data.dir to a directory on a disk")
                 : Finding.ok(ROOM, found);
     }

@@ -59,7 +59,7 @@ record DataLock(State state, OptionalLong holder) {
 
     /// The member that has it, for people.
     String member() {
-        return "the member that runs"
+        return "the running member"
                 + (holder.isPresent() ? " (process " + holder.getAsLong() + ")" : "");
     }
 }

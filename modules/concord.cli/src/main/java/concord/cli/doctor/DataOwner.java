@@ -50,9 +50,9 @@ public final class DataOwner {
     private static Closed closedBy(Path file, Path data) throws IOException {
         String user = System.getProperty("user.name", "this user");
         return new Closed(
-                "%s belongs to %s and is closed to %s"
+                "%s belongs to %s and is not accessible to %s"
                         .formatted(file, Files.getOwner(file).getName(), user),
-                "the member was started as another user; give its data back:"
+                "the member was started as another user; restore the ownership:"
                         + " chown -R %s %s".formatted(user, data));
     }
 

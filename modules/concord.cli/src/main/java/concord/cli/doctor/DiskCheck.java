@@ -29,7 +29,7 @@ final class DiskCheck {
         } catch (IOException e) {
             return Finding.failed(
                     CHECK,
-                    "nothing can be written to " + directory + ": " + e.getMessage(),
+                    "cannot write to " + directory + ": " + e.getMessage(),
                     "free some space, or change the owner or mode of the directory");
         }
     }
@@ -65,15 +65,13 @@ final class DiskCheck {
         String found =
                 String.format(
                         Locale.ROOT,
-                        "fsync of 4 KiB takes %.2f ms, 1 %% of them more than %.2f ms; a write alone"
-                                + " waits for one",
+                        "fsync of 4 KiB takes %.2f ms (p99 %.2f ms); an unbatched write waits for"
+                                + " one fsync",
                         median,
                         p99);
         return p99 > SLOW_MILLIS
                 ? Finding.warning(
-                        CHECK,
-                        found,
-                        "put data.dir on a local SSD or NVMe that it shares with nobody")
+                        CHECK, found, "put data.dir on a dedicated local SSD or NVMe drive")
                 : Finding.ok(CHECK, found);
     }
 }

@@ -23,20 +23,16 @@ public final class DoctorCommand {
     ///
     /// @param known every setting there is
     public static CommandSpec spec(Shell shell, SettingOptions options, List<Setting<?>> known) {
-        return Command.ofServer(
-                        shell,
-                        "doctor",
-                        "Finds what keeps a member from running well, and says how to mend it.")
+        return Command.ofServer(shell, "doctor", "Checks a member for problems and suggests fixes.")
                 .note(
-                        "Give it the configuration that the member is started with, as the user that"
-                                + " starts it: it looks at the data directory, how fast its disk is,"
-                                + " ports, certificates and limits. Servers that answer are asked for"
-                                + " their leader, quorum, lag, versions and clocks: those of"
-                                + " --endpoint, or the one of this configuration.")
+                        "Run it with the member's configuration and as the member's user. It checks"
+                                + " the data directory, disk speed, ports, certificates and limits."
+                                + " It also checks leader, quorum, lag, versions and clocks on the"
+                                + " reachable servers of --endpoint, or on the configured server.")
                 .note(
-                        "It changes nothing. What it writes to measure the disk, for a second or a"
-                                + " few, is gone when it ends. The exit code is 1 when something"
-                                + " failed, and 0 with warnings.")
+                        "It changes nothing: the disk test takes a few seconds at most and deletes"
+                                + " its temporary file. The exit code is 1 if a check fails;"
+                                + " warnings leave it at 0.")
                 .settings(options)
                 .example("concord doctor --config /etc/concord/concord.yaml")
                 .example("concord doctor --endpoint http://h1:4000,http://h2:4000,http://h3:4000")

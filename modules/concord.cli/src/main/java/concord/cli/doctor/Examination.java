@@ -153,13 +153,13 @@ final class Examination {
     }
 
     private static Finding silent(String endpoint, boolean isNamed, Exception why) {
-        String found = endpoint + " does not answer: " + why.getMessage();
+        String found = endpoint + " is unreachable: " + why.getMessage();
         return isNamed
                 ? Finding.failed("server", found, "start it, or correct --endpoint")
                 : Finding.warning(
                         "server",
                         found,
-                        "start it with 'concord start', or say where one is with --endpoint");
+                        "start it with 'concord start', or pass its address with --endpoint");
     }
 
     /// The server of this configuration, as it is reached from here.

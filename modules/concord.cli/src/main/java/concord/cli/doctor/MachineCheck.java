@@ -53,10 +53,10 @@ record MachineCheck(long connections) {
 
     static Finding ofMemory(long bytes) {
         String found =
-                "%s, of which half is the heap: about %,d small entries"
+                "%s, half of it for the heap: about %,d small entries"
                         .formatted(Sizes.shown(bytes), bytes / HEAP_PART / ENTRY_BYTES);
         return bytes < LITTLE_MEMORY
-                ? Finding.warning("memory", found, "give it at least " + Sizes.shown(LITTLE_MEMORY))
+                ? Finding.warning("memory", found, "provide at least " + Sizes.shown(LITTLE_MEMORY))
                 : Finding.ok("memory", found);
     }
 
@@ -64,9 +64,9 @@ record MachineCheck(long connections) {
         return files < connections + OTHER_FILES
                 ? Finding.warning(
                         "open files",
-                        "%d, and http.connections-max is %d".formatted(files, connections),
-                        "allow more (ulimit -n 65536, LimitNOFILE=65536 in a unit), or lower"
-                                + " http.connections-max")
+                        "%d, but http.connections-max is %d".formatted(files, connections),
+                        "raise the limit (ulimit -n 65536, or LimitNOFILE=65536 in a systemd unit),"
+                                + " or lower http.connections-max")
                 : Finding.ok("open files", files + " at most");
     }
 

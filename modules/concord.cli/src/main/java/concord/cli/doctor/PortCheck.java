@@ -23,14 +23,14 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
     /// @param member whether a member answers there; asked when somebody unknown has the port
     Finding finding(BooleanSupplier member) {
         if (port == 0) {
-            return Finding.ok(setting, "any free one");
+            return Finding.ok(setting, "any free port");
         }
         String at = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
         InetSocketAddress address = new InetSocketAddress(host, port);
         String hostSetting = setting.replace(".port", ".host");
         if (address.isUnresolved()) {
             return bad(
-                    "there is no host " + host,
+                    "unknown host " + host,
                     "set " + hostSetting + " to a name or an address of this machine");
         }
         try (ServerSocket socket = new ServerSocket()) {
@@ -40,14 +40,16 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
         } catch (IOException e) {
             if (!isOurs(address.getAddress())) {
                 return bad(
-                        host + " is no address of this machine",
-                        "set " + hostSetting + " to one of its own; 0.0.0.0 is all of them");
+                        host + " is not an address of this machine",
+                        "set "
+                                + hostSetting
+                                + " to a local address, or to 0.0.0.0 for all interfaces");
             }
             Optional<Holder> holder = Holder.of(port);
             if (port < FIRST_FREE_TO_ALL && holder.isEmpty() && !lock.isHeld()) {
                 return bad(
-                        at + " cannot be had: " + e.getMessage(),
-                        "take a port from 1024 on, and let a proxy have that one");
+                        "cannot bind to " + at + ": " + e.getMessage(),
+                        "use port 1024 or higher, and put a proxy on the privileged port");
             }
             return taken(at, holder, member);
         }
@@ -59,20 +61,21 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
                         && holder.map(it -> lock.holder().orElse(it.pid()) == it.pid())
                                 .orElse(true);
         if (byItself) {
-            return Finding.ok(setting, at + " is held by " + lock.member());
+            return Finding.ok(setting, at + " is in use by " + lock.member());
         }
         String by = holder.map(Holder::toString).orElse("a process that only root can see");
         if (member.getAsBoolean()) {
             if (lock.state() == DataLock.State.HIDDEN) {
-                return Finding.ok(setting, at + " is held by a member of Concord: " + by);
+                return Finding.ok(setting, at + " is in use by a Concord member: " + by);
             }
             return Finding.warning(
                     setting,
-                    at + " is held by a member with another data.dir: " + by,
-                    "run this with the settings of that member, or give this one another "
-                            + setting);
+                    at + " is in use by a member with another data.dir: " + by,
+                    "run this with the settings of that member, or change " + setting);
         }
-        return bad(at + " is held by " + by, "stop that, or set " + setting + " to another port");
+        return bad(
+                at + " is in use by " + by,
+                "stop that process, or set " + setting + " to another port");
     }
 
     private Finding bad(String found, String advice) {

@@ -76,7 +76,7 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
             }
         }
         if (best == null) {
-            throw new IOException("it was not asked");
+            throw new IOException("no request was sent");
         }
         return best;
     }
@@ -85,7 +85,7 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
         try {
             return Instant.parse(text);
         } catch (RuntimeException e) {
-            throw new IOException("something else than Concord answers", e);
+            throw new IOException("not a Concord server", e);
         }
     }
 
@@ -94,7 +94,7 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
         String port = uri.getPort() < 0 ? ":" + DEFAULT_PORT : "";
         uri = URI.create(uri + port + BASE + path);
         if (!(uri.toURL().openConnection() instanceof HttpURLConnection connection)) {
-            throw new IOException("it is no HTTP");
+            throw new IOException("not an HTTP URL");
         }
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(tls.get().getSocketFactory());
@@ -108,14 +108,14 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
         @Nullable InputStream body =
                 code < 400 ? connection.getInputStream() : connection.getErrorStream();
         if (body == null) {
-            throw new IOException("it answers HTTP " + code + " without a word");
+            throw new IOException("HTTP " + code + " with an empty body");
         }
         try (body) {
             return new Reply(
                     code,
                     Value.json(new String(body.readAllBytes(), StandardCharsets.UTF_8)).json());
         } catch (ConcordException.InvalidRequest e) {
-            throw new IOException("something else than Concord answers, with no JSON", e);
+            throw new IOException("not a Concord server: the response is not JSON", e);
         }
     }
 }

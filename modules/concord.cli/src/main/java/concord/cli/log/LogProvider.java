@@ -19,14 +19,14 @@ public final class LogProvider implements ObserverProvider {
             Setting.choice(
                     "log.level",
                     LogLevel.INFO,
-                    "How much the log tells; of the libraries inside, a level less.");
+                    "Log level. Bundled libraries are one level less verbose.");
 
     /// `log.format`: how lines look.
     public static final Setting<LogFormat> FORMAT =
             Setting.choice(
                     "log.format",
                     LogFormat.TEXT,
-                    "Whether the log has lines for people or objects of JSON for machines.");
+                    "Log format: plain text, or one JSON object per line.");
 
     /// Made by the service loader.
     public LogProvider() {}

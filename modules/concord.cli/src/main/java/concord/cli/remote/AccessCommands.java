@@ -44,14 +44,11 @@ public final class AccessCommands {
     }
 
     private static CommandSpec createToken(Shell shell) {
-        return Command.ofServer(shell, "create", "Makes a token, and prints it this once.")
-                .parameter(NAME, "The name that people know it by.")
-                .options(ROLE, "ROLE", "A role that it has; several are allowed, one is needed.")
-                .option(
-                        TTL,
-                        "TIME",
-                        "How long it counts, such as 12h or 30d. Without it, for ever.")
-                .note("Roles that are built in: admin, editor, viewer. See 'concord role list'.")
+        return Command.ofServer(shell, "create", "Creates a token and prints it once.")
+                .parameter(NAME, "Display name of the token.")
+                .options(ROLE, "ROLE", "Role to assign. Required and repeatable.")
+                .option(TTL, "TIME", "Time to live, such as 12h or 30d. Default: no expiry.")
+                .note("Built-in roles: admin, editor, viewer. See 'concord role list'.")
                 .example("concord token create billing --role editor --ttl 30d")
                 .runs(AccessCommands::createToken);
     }
@@ -59,7 +56,8 @@ public final class AccessCommands {
     private static int createToken(Call call) throws IOException {
         List<String> roles = call.options(ROLE);
         if (roles.isEmpty()) {
-            throw new UsageException("give the token a role, such as " + ROLE + " viewer");
+            throw new UsageException(
+                    "a token needs at least one role, such as " + ROLE + " viewer");
         }
         Tokens tokens = call.client().tokens();
         Optional<Duration> ttl = call.time(TTL);
@@ -80,9 +78,9 @@ public final class AccessCommands {
                     .terminal()
                     .err()
                     .println(
-                            "This is the token "
+                            "Created token "
                                     + issued.token().id()
-                                    + ", which cannot be shown again.");
+                                    + ". Save it now: it cannot be shown again.");
         }
         return ExitCode.OK;
     }
@@ -128,8 +126,8 @@ public final class AccessCommands {
     }
 
     private static CommandSpec revokeToken(Shell shell) {
-        return Command.ofServer(shell, "revoke", "Ends a token: it is refused from now on.")
-                .parameter(ID, "Its id, as 'concord token list' prints it, or the token itself.")
+        return Command.ofServer(shell, "revoke", "Revokes a token immediately.")
+                .parameter(ID, "Token id from 'concord token list', or the token itself.")
                 .example("concord token revoke 7f3a9c01d2e4b586")
                 .runs(call -> {
                     String id = Secrets.id(call.parameter(ID));
@@ -143,7 +141,7 @@ public final class AccessCommands {
     }
 
     private static CommandSpec listRoles(Shell shell) {
-        return Command.ofServer(shell, "list", "Lists the roles and what they may do.")
+        return Command.ofServer(shell, "list", "Lists the roles and their grants.")
                 .example("concord role list")
                 .runs(call -> {
                     List<AccessRole> roles = call.client().roles().list();
@@ -199,7 +197,7 @@ public final class AccessCommands {
 
     private static CommandSpec showRole(Shell shell) {
         return Command.ofServer(shell, "show", "Prints a role.")
-                .parameter(NAME, "Its name.")
+                .parameter(NAME, "Role name.")
                 .example("concord role show editor")
                 .runs(call -> {
                     String name = call.parameter(NAME);
@@ -216,17 +214,14 @@ public final class AccessCommands {
     }
 
     private static CommandSpec putRole(Shell shell) {
-        return Command.ofServer(
-                        shell,
-                        "put",
-                        "Makes a role, or gives one other grants in place of its old.")
-                .parameter(NAME, "Its name.")
+        return Command.ofServer(shell, "put", "Creates a role or replaces its grants.")
+                .parameter(NAME, "Role name.")
                 .options(
                         GRANT,
                         "PERMISSIONS:PREFIX",
-                        "Some of read, write, delete and admin, with commas, on the keys that begin"
-                                + " with the prefix; on all keys when it is empty. At least one.")
-                .note("The change holds at once for every token that has the role.")
+                        "Comma-separated permissions (read, write, delete, admin) on a key prefix."
+                                + " An empty prefix covers all keys. Required and repeatable.")
+                .note("The change applies immediately to every token with this role.")
                 .example(
                         "concord role put billing --grant read,write:billing/ --grant read:shared/")
                 .runs(AccessCommands::putRole);
@@ -235,14 +230,15 @@ public final class AccessCommands {
     private static int putRole(Call call) throws IOException {
         List<Grant> grants = call.options(GRANT).stream().map(AccessCommands::grant).toList();
         if (grants.isEmpty()) {
-            throw new UsageException("give the role a grant, such as " + GRANT + " read:app/");
+            throw new UsageException(
+                    "a role needs at least one grant, such as " + GRANT + " read:app/");
         }
         for (Grant grant : grants) {
             grant.prefix().ifPresent(prefix -> Globs.explain(call, prefix.toString()));
         }
         AccessRole role = new AccessRole(call.parameter(NAME), grants);
         call.client().roles().put(role);
-        call.answer().tell("role " + role.name() + " is set", json -> fields(json, role));
+        call.answer().tell("saved role " + role.name(), json -> fields(json, role));
         return ExitCode.OK;
     }
 
@@ -253,8 +249,7 @@ public final class AccessCommands {
                     GRANT
                             + " is '"
                             + text
-                            + "'; it must be such as read,write:app/, or read: for"
-                            + " all keys");
+                            + "'; it must look like read,write:app/, or read: for all keys");
         }
         Set<Permission> permissions = EnumSet.noneOf(Permission.class);
         for (String name : text.substring(0, colon).split(",", -1)) {
@@ -264,10 +259,10 @@ public final class AccessCommands {
                             .findFirst()
                             .orElseThrow(() ->
                                     new UsageException(
-                                            "'"
+                                            "unknown permission '"
                                                     + name
-                                                    + "' is no permission; it must be read, write,"
-                                                    + " delete or admin")));
+                                                    + "'; it must be read, write, delete or"
+                                                    + " admin")));
         }
         String prefix = text.substring(colon + 1);
         return new Grant(
@@ -275,8 +270,8 @@ public final class AccessCommands {
     }
 
     private static CommandSpec deleteRole(Shell shell) {
-        return Command.ofServer(shell, "delete", "Removes a role that no token has.")
-                .parameter(NAME, "Its name.")
+        return Command.ofServer(shell, "delete", "Deletes a role that no token uses.")
+                .parameter(NAME, "Role name.")
                 .example("concord role delete billing")
                 .runs(call -> {
                     String name = call.parameter(NAME);
@@ -285,7 +280,7 @@ public final class AccessCommands {
                     }
                     call.answer()
                             .tell(
-                                    "role " + name + " is gone",
+                                    "deleted role " + name,
                                     json -> json.writeBooleanField("deleted", true));
                     return ExitCode.OK;
                 });

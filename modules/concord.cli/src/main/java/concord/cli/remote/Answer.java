@@ -45,7 +45,7 @@ public final class Answer {
         return OptionSpec.builder(OUTPUT, "-o")
                 .type(String.class)
                 .paramLabel("FORM")
-                .description("How the answer looks: table, for people, or json. Default: table.")
+                .description("Output format: table or json. Default: table.")
                 .build();
     }
 

@@ -29,7 +29,7 @@ public final class BackupCommands {
     private static final String KEEP_COUNT = "--keep-count";
     private static final String KEEP_DAYS = "--keep-days";
     private static final String WHICH =
-            "A file here, or the name of one that the server keeps: see 'concord backup list'.";
+            "A local file, or the name of a backup on the server (see 'concord backup list').";
 
     private BackupCommands() {}
 
@@ -39,10 +39,11 @@ public final class BackupCommands {
     }
 
     private static CommandSpec create(Shell shell) {
-        return Command.ofServer(shell, "create", "Makes a backup of the whole store.")
+        return Command.ofServer(shell, "create", "Creates a backup of the whole store.")
                 .optionalParameter(
-                        DIRECTORY, "A directory here. Without it the server keeps the backup.")
-                .note("The store as it is at one revision, while writes go on.")
+                        DIRECTORY,
+                        "Local directory to save it in. Default: store it on the server.")
+                .note("The backup captures a single revision and does not block writes.")
                 .example("concord backup create")
                 .example("concord backup create /var/backups/concord")
                 .runs(BackupCommands::create);
@@ -64,8 +65,10 @@ public final class BackupCommands {
     }
 
     private static CommandSpec list(Shell shell) {
-        return Command.ofServer(shell, "list", "Lists the backups that the server keeps.")
-                .note("Of several endpoints one is asked; each server keeps its own.")
+        return Command.ofServer(shell, "list", "Lists the backups stored on the server.")
+                .note(
+                        "Each server stores its own backups. With several endpoints, only one is"
+                                + " queried.")
                 .example("concord backup list")
                 .runs(call -> {
                     List<Backup> backups = backups(call).list();
@@ -91,7 +94,7 @@ public final class BackupCommands {
                     backup.problem().isPresent() ? "-" : backup.keys(),
                     backup.bytes(),
                     backup.createdAt().truncatedTo(ChronoUnit.SECONDS),
-                    backup.problem().map(problem -> "no use: " + problem).orElse(backup.node()));
+                    backup.problem().map(problem -> "unusable: " + problem).orElse(backup.node()));
         }
         return table;
     }
@@ -114,7 +117,8 @@ public final class BackupCommands {
     }
 
     private static CommandSpec verify(Shell shell) {
-        return Command.ofServer(shell, "verify", "Reads all of a backup and checks its sums.")
+        return Command.ofServer(
+                        shell, "verify", "Reads a backup in full and verifies its checksums.")
                 .parameter(BACKUP, WHICH)
                 .example("concord backup verify concord_backup_20260131T235959Z.backup")
                 .runs(BackupCommands::verify);
@@ -129,7 +133,7 @@ public final class BackupCommands {
         }
         call.answer()
                 .tell(
-                        "whole: revision %d, %d keys, of %s"
+                        "intact: revision %d, %d keys, created %s"
                                 .formatted(
                                         whole.revision(),
                                         whole.keys(),
@@ -158,12 +162,12 @@ public final class BackupCommands {
     }
 
     private static CommandSpec restore(Shell shell) {
-        return Command.ofServer(shell, "restore", "Replaces the whole store by a backup.")
+        return Command.ofServer(shell, "restore", "Replaces the whole store with a backup.")
                 .parameter(BACKUP, WHICH)
-                .flag(FORCE, "Does not ask first.")
+                .flag(FORCE, "Skips the confirmation prompt.")
                 .note(
-                        "On all members at once, or nowhere. Tokens and roles are those of the"
-                                + " backup then, so the token that is given here may be gone.")
+                        "The restore is atomic across all members. It also replaces tokens and"
+                                + " roles, so the token used for this command may stop working.")
                 .example("concord backup restore concord_backup_20260131T235959Z.backup")
                 .example("concord backup restore --force /var/backups/concord/my.backup")
                 .runs(BackupCommands::restore);
@@ -181,7 +185,9 @@ public final class BackupCommands {
         if (!call.flag(FORCE)) {
             Backup backup = checked(call);
             if (!isWanted(call, backup)) {
-                call.shell().terminal().complain("nothing was changed; --force does not ask");
+                call.shell()
+                        .terminal()
+                        .complain("nothing was changed; --force skips the confirmation");
                 return ExitCode.FAILED;
             }
         }
@@ -213,8 +219,7 @@ public final class BackupCommands {
         Terminal terminal = call.shell().terminal();
         terminal.err()
                 .print(
-                        ("This replaces all %d keys at revision %d, and all tokens and roles, by"
-                                        + " the %d keys of cluster %s at %s. Type yes to do it: ")
+                        ("This replaces all %d keys at revision %d, and all tokens and roles, with the %d keys of cluster %s at %s. Type yes to continue: ")
                                 .formatted(
                                         now.keys(),
                                         now.revision(),
@@ -232,11 +237,12 @@ public final class BackupCommands {
     }
 
     private static CommandSpec cleanup(Shell shell) {
-        return Command.ofServer(shell, "cleanup", "Deletes old backups that the server keeps.")
-                .option(KEEP_COUNT, "N", "How many of the newest stay, whatever their age.")
-                .option(KEEP_DAYS, "N", "For how many days they stay, however many there are.")
+        return Command.ofServer(shell, "cleanup", "Deletes old backups stored on the server.")
+                .option(KEEP_COUNT, "N", "Keeps the newest N backups, regardless of age.")
+                .option(KEEP_DAYS, "N", "Keeps all backups of the last N days.")
                 .note(
-                        "Only what is beyond both is deleted. Without both as the server is configured.")
+                        "A backup is deleted only if neither option keeps it. Without the options,"
+                                + " the server's retention settings apply.")
                 .example("concord backup cleanup --keep-count 10 --keep-days 30")
                 .runs(BackupCommands::cleanup);
     }
@@ -246,7 +252,7 @@ public final class BackupCommands {
         OptionalInt days = call.count(KEEP_DAYS, 0);
         if (count.isPresent() != days.isPresent()) {
             throw new UsageException(
-                    "give " + KEEP_COUNT + " and " + KEEP_DAYS + ", or neither of them");
+                    "specify both " + KEEP_COUNT + " and " + KEEP_DAYS + ", or neither");
         }
         Backups backups = backups(call);
         List<Backup> deleted =
@@ -254,7 +260,7 @@ public final class BackupCommands {
                         ? backups.cleanup(count.getAsInt(), Duration.ofDays(days.getAsInt()))
                         : backups.cleanup();
         if (deleted.isEmpty() && !call.answer().isJson()) {
-            call.answer().line("none is old enough");
+            call.answer().line("no backups to delete");
         } else {
             call.answer().tell(table(deleted), json -> writeNames(json, deleted));
         }

@@ -27,19 +27,22 @@ final class BenchCommand {
 
     static CommandSpec spec(Shell shell) {
         return Command.ofServer(
-                        shell, "bench", "Measures puts and gets of a running server under load.")
-                .option(CLIENTS, "N", "How many callers at a time, each waiting. Default: 64.")
-                .option(FOR, "TIME", "How long, such as 30s or 10m. Default: 10s.")
-                .option(SIZE, "BYTES", "How long a value is. Default: 100.")
-                .option(READS, "PERCENT", "How many of the calls are gets. Default: 50%.")
-                .option(KEYS, "N", "Among how many keys, put before it begins. Default: 1000.")
+                        shell, "bench", "Benchmarks puts and gets against a running server.")
+                .option(
+                        CLIENTS,
+                        "N",
+                        "Concurrent clients, each with one call in flight. Default: 64.")
+                .option(FOR, "TIME", "Duration, such as 30s or 10m. Default: 10s.")
+                .option(SIZE, "BYTES", "Value size. Default: 100.")
+                .option(READS, "PERCENT", "Share of calls that are gets. Default: 50%.")
+                .option(KEYS, "N", "Number of keys, written before the run. Default: 1000.")
                 .reads()
                 .note(
-                        "It loads the server for real. Its keys begin with 'concord-bench/', on which"
-                                + " the token has to be allowed to read and write, and are removed"
-                                + " at the end, after Ctrl-C too. Latencies are those of the caller:"
-                                + " with the network, and with what the client tries again.")
-                .note("When calls fail they are counted, and the exit code is 1.")
+                        "This puts real load on the server. The token needs read and write"
+                                + " permission on 'concord-bench/'. The keys are deleted at the"
+                                + " end, even after Ctrl-C. Latencies are measured at the client"
+                                + " and include the network and retries.")
+                .note("Failed calls are counted and make the exit code 1.")
                 .example("concord bench")
                 .example("concord bench --clients 256 --for 1m --size 1000 --reads 90%")
                 .example("concord bench --reads 0 -o json | jq .writes.p99_ms")
@@ -55,7 +58,7 @@ final class BenchCommand {
                         percent(call.option(READS).orElse("50")),
                         upTo(call, KEYS, 1_000, MOST_KEYS));
         if (!plan.time().isPositive()) {
-            throw new UsageException(FOR + " must be longer than nothing");
+            throw new UsageException(FOR + " must be positive");
         }
         BenchLoad load = new BenchLoad(call.store(), plan);
         CountDownLatch done = new CountDownLatch(1);
@@ -107,7 +110,7 @@ final class BenchCommand {
         if (errors == 0) {
             return removed ? ExitCode.OK : ExitCode.FAILED;
         }
-        terminal.complain(errors + " calls failed, the first: " + load.firstError().orElse("-"));
+        terminal.complain(errors + " calls failed; first error: " + load.firstError().orElse("-"));
         return ExitCode.FAILED;
     }
 
@@ -117,7 +120,7 @@ final class BenchCommand {
             return true;
         } catch (ConcordException e) {
             terminal.complain(
-                    "the keys of the load are still there: %s\nremove them with 'concord delete"
+                    "cannot delete the benchmark keys: %s\nremove them with 'concord delete"
                                     .formatted(e.getMessage())
                             + " --prefix "
                             + load.prefix()

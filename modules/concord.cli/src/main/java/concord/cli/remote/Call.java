@@ -153,7 +153,7 @@ public final class Call implements AutoCloseable {
         List<String> found = List.of(names).stream().filter(this::flag).toList();
         if (found.size() > 1) {
             throw new UsageException(
-                    String.join(" and ", found) + " do not go together; give one of them");
+                    String.join(" and ", found) + " are mutually exclusive; specify only one");
         }
     }
 

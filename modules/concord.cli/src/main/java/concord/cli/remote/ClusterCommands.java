@@ -28,7 +28,7 @@ public final class ClusterCommands {
             int at = text.indexOf('@');
             if (at < 1 || at == text.length() - 1) {
                 throw new UsageException(
-                        label + " is '" + text + "'; it must be such as n4@10.0.0.4:7000");
+                        label + " is '" + text + "'; it must look like n4@10.0.0.4:7000");
             }
             return new Joining(text.substring(0, at), text.substring(at + 1));
         }
@@ -48,14 +48,12 @@ public final class ClusterCommands {
     }
 
     private static CommandSpec status(Shell shell) {
-        return Command.ofServer(
-                        shell, "status", "Prints what each server that is named knows of itself.")
-                .note(
-                        "Of several endpoints each is asked. One that does not answer, or does not"
-                                + " serve, is a failure.")
+        return Command.ofServer(shell, "status", "Prints the status of each endpoint.")
+                .note("Fails if any endpoint is unreachable or not ready.")
                 .example("concord cluster status")
                 .example(
-                        "concord cluster status --endpoint http://h1:4000,http://h2:4000,http://h3:4000")
+                        "concord cluster status --endpoint"
+                                + " http://h1:4000,http://h2:4000,http://h3:4000")
                 .runs(ClusterCommands::status);
     }
 
@@ -111,7 +109,7 @@ public final class ClusterCommands {
                     status.revision(),
                     status.keys(),
                     status.bytes(),
-                    status.ready() ? "yes" : "no: " + status.problem().orElse("not known why"));
+                    status.ready() ? "yes" : "no: " + status.problem().orElse("reason unknown"));
         }
         return table;
     }
@@ -142,7 +140,7 @@ public final class ClusterCommands {
     }
 
     private static CommandSpec members(Shell shell) {
-        return Command.ofServer(shell, "members", "Lists the members as the leader knows them.")
+        return Command.ofServer(shell, "members", "Lists the members, as reported by the leader.")
                 .example("concord cluster members")
                 .runs(ClusterCommands::members);
     }
@@ -157,7 +155,7 @@ public final class ClusterCommands {
                     member.id(),
                     member.role(),
                     member.address().isEmpty() ? "-" : member.address(),
-                    member.lagEntries() < 0 ? "not known" : member.lagEntries());
+                    member.lagEntries() < 0 ? "unknown" : member.lagEntries());
         }
         call.answer()
                 .tell(
@@ -188,20 +186,19 @@ public final class ClusterCommands {
     }
 
     private static CommandSpec add(Shell shell) {
-        return Command.ofServer(
-                        shell, "add", "Adds a member that has been started and waits for it.")
-                .parameter(MEMBER, "Its node id and Raft address: n4@10.0.0.4:7000.")
-                .note("Waits until it has caught up, which may take minutes.")
+        return Command.ofServer(shell, "add", "Adds a running member that is waiting to join.")
+                .parameter(MEMBER, "Node id and Raft address, such as n4@10.0.0.4:7000.")
+                .note("Waits until the member has caught up, which may take minutes.")
                 .example("concord cluster add n4@10.0.0.4:7000")
                 .runs(ClusterCommands::add);
     }
 
     private static int add(Call call) throws IOException {
         Joining joining = Joining.of(MEMBER, call.parameter(MEMBER));
-        try (Waiting _ = new Waiting(call.shell().terminal(), joining.id() + " catches up")) {
+        try (Waiting _ = new Waiting(call.shell().terminal(), joining.id() + " is catching up")) {
             call.client().cluster().add(joining.id(), joining.address());
         }
-        return done(call, joining.id() + " is a member", "added", joining.id());
+        return done(call, "added " + joining.id() + " to the cluster", "added", joining.id());
     }
 
     private static int done(Call call, String text, String field, String id) throws IOException {
@@ -211,7 +208,7 @@ public final class ClusterCommands {
 
     private static CommandSpec remove(Shell shell) {
         return Command.ofServer(shell, "remove", "Removes a member, which then stops.")
-                .parameter(MEMBER, "Its node id.")
+                .parameter(MEMBER, "Node id of the member.")
                 .example("concord cluster remove n4")
                 .runs(call -> {
                     String id = call.parameter(MEMBER);
@@ -222,16 +219,16 @@ public final class ClusterCommands {
 
     private static CommandSpec replace(Shell shell) {
         return Command.ofServer(
-                        shell, "replace", "Puts a new member in the place of one, lost or not.")
-                .parameter(OLD, "The node id of the member that goes.")
+                        shell, "replace", "Replaces a member, running or lost, with a new one.")
+                .parameter(OLD, "Node id of the member to remove.")
                 .parameter(
                         NEW,
-                        "Node id and Raft address of the one that comes, which has been started and"
-                                + " waits for it: n4@10.0.0.4:7000.")
+                        "Node id and Raft address of the new member, such as n4@10.0.0.4:7000. It"
+                                + " must be running and waiting to join.")
                 .note(
-                        "The new member first learns what the others know, which may take minutes,"
-                                + " and gets its vote; then the old one is removed, and stops. At no"
-                                + " time are there fewer voters than before.")
+                        "The new member catches up, which may take minutes, and becomes a voter."
+                                + " Only then is the old member removed and stopped, so the number"
+                                + " of voters never drops below the original.")
                 .example("concord cluster replace n2 n4@10.0.0.4:7000")
                 .runs(ClusterCommands::replace);
     }
@@ -241,14 +238,16 @@ public final class ClusterCommands {
         Joining joining = Joining.of(NEW, call.parameter(NEW));
         Cluster cluster = call.client().cluster();
         try (Waiting _ =
-                new Waiting(call.shell().terminal(), joining.id() + " takes the place of " + old)) {
+                new Waiting(
+                        call.shell().terminal(), "replacing " + old + " with " + joining.id())) {
             cluster.replace(old, joining.id(), joining.address());
         } catch (ConcordException e) {
             if (isHalfDone(cluster, old, joining)) {
                 call.shell()
                         .terminal()
                         .complain(
-                                "%s is a member now, and %s still is; remove it with 'concord cluster"
+                                ("%s was added, but %s is still a member; remove it with 'concord"
+                                                        + " cluster")
                                                 .formatted(joining.id(), old)
                                         + " remove "
                                         + old
@@ -258,7 +257,7 @@ public final class ClusterCommands {
         }
         call.answer()
                 .tell(
-                        joining.id() + " is a member in the place of " + old,
+                        "replaced " + old + " with " + joining.id(),
                         json -> {
                             json.writeStringField("added", joining.id());
                             json.writeStringField("removed", old);
@@ -278,13 +277,13 @@ public final class ClusterCommands {
     }
 
     private static CommandSpec transfer(Shell shell) {
-        return Command.ofServer(shell, "transfer", "Makes a member the leader.")
-                .parameter(MEMBER, "Its node id.")
+        return Command.ofServer(shell, "transfer", "Transfers leadership to a member.")
+                .parameter(MEMBER, "Node id of the new leader.")
                 .example("concord cluster transfer n2")
                 .runs(call -> {
                     String id = call.parameter(MEMBER);
                     call.client().cluster().transfer(id);
-                    return done(call, id + " leads", "leader", id);
+                    return done(call, id + " is now the leader", "leader", id);
                 });
     }
 }

@@ -140,8 +140,7 @@ public final class Command implements Callable<Integer> {
         return option(
                 Call.CONSISTENCY,
                 "LEVEL",
-                "How fresh the read is: eventual, leader or strong. Without it as the server is"
-                        + " configured.");
+                "Read consistency: eventual, leader or strong. Default: the server's setting.");
     }
 
     /// Takes the settings of a member too, as `start` does.
@@ -191,7 +190,7 @@ public final class Command implements Callable<Integer> {
             examples.forEach(example -> lines.add("  " + literal(example)));
         }
         lines.add("");
-        lines.add("Exit codes: 0 done, 1 failed, 2 wrong arguments.");
+        lines.add("Exit codes: 0 success, 1 failure, 2 usage error.");
         return lines.toArray(String[]::new);
     }
 

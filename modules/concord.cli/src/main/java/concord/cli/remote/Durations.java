@@ -28,7 +28,7 @@ public final class Durations {
                     what
                             + " is '"
                             + Typed.shown(text)
-                            + "'; it must be a time, such as 500ms, 30s, 1m30s or 2h");
+                            + "'; it must be a duration, such as 500ms, 30s, 1m30s or 2h");
         } catch (ArithmeticException e) {
             // refused below, as what is too long
         }

@@ -28,17 +28,16 @@ final class ExportCommand {
     private ExportCommand() {}
 
     static CommandSpec spec(Shell shell) {
-        return Command.ofServer(
-                        shell, "export", "Writes entries to a file, as JSON, an object a line.")
-                .parameter(FILE, "The file; '-' is standard output.")
-                .option(PREFIX, "PREFIX", "Keys that begin with it. Without it: all.")
-                .flag(CSV, "Writes a table in CSV, for spreadsheets.")
-                .flag(FORCE, "Replaces a file that is there.")
+        return Command.ofServer(shell, "export", "Exports entries to a file as JSON Lines.")
+                .parameter(FILE, "Output file, or '-' for standard output.")
+                .option(PREFIX, "PREFIX", "Only keys with this prefix. Default: all keys.")
+                .flag(CSV, "Writes CSV, for spreadsheets.")
+                .flag(FORCE, "Overwrites an existing file.")
                 .reads()
                 .note(
-                        "All are of one revision. The file is there when all of it is written."
-                                + " Leases, indexes, tokens and roles are not in it: 'concord"
-                                + " backup create' has those.")
+                        "All entries are read at one revision. The file appears only when it is"
+                                + " complete. Leases, indexes, tokens and roles are not exported;"
+                                + " use 'concord backup create' for those.")
                 .example("concord export all.jsonl")
                 .example("concord export - --prefix config/ | jq .key")
                 .example("concord export prices.csv --csv --prefix prices/")
@@ -63,7 +62,7 @@ final class ExportCommand {
         Path file = call.shell().file(name).toAbsolutePath();
         if (Files.exists(file) && !call.flag(FORCE)) {
             throw new FileAlreadyExistsException(
-                    file.toString(), null, "it is there already; replace it with " + FORCE);
+                    file.toString(), null, "already exists; overwrite it with " + FORCE);
         }
         Store store = call.store();
         long count =

@@ -17,11 +17,11 @@ final class Globs {
             call.shell()
                     .terminal()
                     .complain(
-                            "a prefix has no '*' at its end: '"
+                            "'*' is not a wildcard in a prefix: '"
                                     + prefix
-                                    + "' means keys that begin with it, star included; '"
+                                    + "' matches a literal '*'; did you mean '"
                                     + prefix.substring(0, prefix.length() - 1)
-                                    + "' may be meant");
+                                    + "'?");
         }
     }
 
@@ -32,9 +32,9 @@ final class Globs {
         if (GLOB.matcher(pattern).matches()) {
             String start = pattern.substring(0, pattern.length() - 1);
             throw new UsageException(
-                    "the pattern is a regular expression, and '"
+                    "the pattern is a regular expression, so '"
                             + pattern
-                            + "' is found anywhere in a key. For keys that begin with it: --prefix "
+                            + "' matches anywhere in a key. To match a prefix, use --prefix "
                             + start
                             + ". To delete by this expression, write it as ("
                             + pattern

@@ -38,7 +38,7 @@ final class ImportCommand {
     private static final Pattern TABLE =
             Pattern.compile("\\.[ct]sv(\\.gz)?$", Pattern.CASE_INSENSITIVE);
     private static final String NO_COLUMNS =
-            "a table has the names of its columns there, of which one is key and one is value";
+            "CSV needs a header row with the columns key and value";
 
     private final Call call;
     private final Store store;
@@ -64,22 +64,26 @@ final class ImportCommand {
 
     static CommandSpec spec(Shell shell) {
         return Command.ofServer(
-                        shell, "import", "Puts entries that 'export' or others have written.")
-                .parameter(FILE, "The file; '-' is standard input.")
-                .flag(IF_ABSENT, "Leaves keys as they are that are there.")
-                .option(PREFIX, "TEXT", "Makes a key of each field of an object, behind this text.")
+                        shell, "import", "Imports entries exported by Concord or other tools.")
+                .parameter(FILE, "Input file, or '-' for standard input.")
+                .flag(IF_ABSENT, "Skips keys that already exist.")
+                .option(
+                        PREFIX,
+                        "TEXT",
+                        "Imports each field of an object as a key with this prefix.")
                 .flag(DRY_RUN, "Reads the file and writes nothing.")
                 .note(
-                        "An entry is an object with \"key\" and \"value\", as 'export', 'list -o json'"
-                                + " and the HTTP API write it, on a line, over several or in an"
-                                + " array; \"expires_at\" and \"ttl\" are kept. What 'etcdctl get"
-                                + " -w json' and 'consul kv export' write is decoded. A table in CSV"
-                                + " has a first line with the columns key and value. A file may be"
-                                + " compressed by gzip. What has expired, and what belongs to a"
-                                + " lease, is left out. Entries are put "
+                        "An entry is a JSON object with \"key\" and \"value\", as written by"
+                                + " 'export', 'list -o json' and the HTTP API. Entries may be one"
+                                + " per line, span lines or form an array; \"expires_at\" and"
+                                + " \"ttl\" are preserved. Also accepted: the output of 'etcdctl"
+                                + " get -w json' and 'consul kv export', and CSV with a header row"
+                                + " that has the columns key and value. The file may be"
+                                + " gzip-compressed. Expired and leased entries are skipped."
+                                + " Entries are written in batches of "
                                 + BATCH
-                                + " at a revision: what is before a wrong one is in the store, and"
-                                + " to import again does no harm.")
+                                + " per revision. An invalid entry stops the import; earlier"
+                                + " entries stay in the store, and it is safe to import again.")
                 .example("concord import all.jsonl")
                 .example("echo '{\"key\": \"a\", \"value\": 1}' | concord import -")
                 .example("concord import --prefix app/ settings.json")
@@ -107,9 +111,9 @@ final class ImportCommand {
                                 .formatted(
                                         imported,
                                         call.flag(DRY_RUN) ? "would be imported" : "imported",
-                                        more(kept, "were there and stay as they are"),
+                                        more(kept, "already existed and are unchanged"),
                                         more(ended, "have expired"),
-                                        more(leased, "belong to a lease and are left out")),
+                                        more(leased, "belong to a lease and were skipped")),
                         json -> {
                             json.writeNumberField("imported", imported);
                             json.writeNumberField("kept", kept);
@@ -137,13 +141,13 @@ final class ImportCommand {
             }
             send();
             if (!values.leftOut().isEmpty()) {
-                call.shell().terminal().complain(name + ": left out " + values.leftOut());
+                call.shell().terminal().complain(name + ": ignored " + values.leftOut());
             }
         } catch (ImportedLine.WrongException e) {
             send();
             boolean isTable = TABLE.matcher(name).find() && values instanceof ImportedValues;
             throw new IOException(
-                    "line %d of %s: %s\n%d were imported before it; mend the line and import again"
+                    "line %d of %s: %s\n%d were imported before it; fix the line and import again"
                             .formatted(
                                     values.line(),
                                     name,

@@ -15,9 +15,9 @@ enum ImportForm {
     /// What `export`, `list -o json` and the HTTP API write.
     CONCORD(""),
     /// What `etcdctl get -w json` writes: key and value in base64.
-    ETCD("as etcd's: keys and values were decoded"),
+    ETCD("as an etcd export: keys and values were decoded"),
     /// What `consul kv export` writes: the value in base64.
-    CONSUL("as Consul's: values were decoded");
+    CONSUL("as a Consul export: values were decoded");
 
     private final String told;
 

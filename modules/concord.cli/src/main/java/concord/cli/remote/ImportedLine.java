@@ -90,7 +90,7 @@ record ImportedLine(
                     fields.where()
                             + " has no field 'key'; it must look like "
                             + FORM
-                            + ". To make a key of each field, give --prefix");
+                            + ". To import each field as a key, use --prefix");
         }
         ImportForm form = ImportForm.of(fields);
         return new ImportedLine(
@@ -112,7 +112,7 @@ record ImportedLine(
         try {
             return Instant.parse(text.text());
         } catch (DateTimeException e) {
-            throw text.refused("must be a moment, such as 2026-11-26T10:00:00Z");
+            throw text.refused("must be a timestamp, such as 2026-11-26T10:00:00Z");
         }
     }
 

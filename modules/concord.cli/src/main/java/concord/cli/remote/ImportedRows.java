@@ -61,7 +61,7 @@ final class ImportedRows implements ImportSource {
                             .createParser(
                                     new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()));
         } catch (IOException e) {
-            throw new UncheckedIOException("nothing is read yet", e);
+            throw new UncheckedIOException("cannot create the CSV parser", e);
         }
         rows.setSchema(CsvSchema.emptySchema().withHeader().withColumnSeparator(separator));
     }
@@ -113,11 +113,10 @@ final class ImportedRows implements ImportSource {
         } catch (JsonProcessingException e) {
             begun = rows.currentLocation().getLineNr();
             throw new ImportedLine.WrongException(
-                    "the row does not fit the first line, which names the columns: "
-                            + e.getOriginalMessage());
+                    "the row does not match the header row: " + e.getOriginalMessage());
         } catch (CharacterCodingException e) {
             throw new ImportedLine.WrongException(
-                    "the file is not text in UTF-8; save it as \"CSV UTF-8\"");
+                    "the file is not valid UTF-8; save it as \"CSV UTF-8\"");
         }
         Map<String, String> entry = cells;
         return Answer.object(json -> write(json, entry)).getBytes(StandardCharsets.UTF_8);

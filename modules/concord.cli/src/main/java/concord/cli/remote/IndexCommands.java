@@ -58,11 +58,13 @@ public final class IndexCommands {
     }
 
     private static CommandSpec create(Shell shell) {
-        return Command.ofServer(shell, "create", "Creates an index of a field of JSON values.")
-                .parameter(NAME, "Its name.")
-                .parameter(POINTER, "Where the field is, as a JSON Pointer: /address/city.")
-                .flag(UNIQUE, "No two entries may have the same value in it.")
-                .note("It is right at once, and fast when it has been built from what is there.")
+        return Command.ofServer(shell, "create", "Creates an index on a field of JSON values.")
+                .parameter(NAME, "Index name.")
+                .parameter(POINTER, "JSON Pointer to the field, such as /address/city.")
+                .flag(UNIQUE, "Rejects duplicate values of the field.")
+                .note(
+                        "Lookups are correct immediately, and fast once the existing entries are"
+                                + " indexed.")
                 .example("concord index create by-role /role")
                 .runs(IndexCommands::create);
     }
@@ -70,13 +72,13 @@ public final class IndexCommands {
     private static int create(Call call) throws IOException {
         Index index = new Index(call.parameter(NAME), call.parameter(POINTER), call.flag(UNIQUE));
         call.store().indexes().create(index);
-        call.answer().tell("index " + index.name() + " is there", json -> fields(json, index));
+        call.answer().tell("created index " + index.name(), json -> fields(json, index));
         return ExitCode.OK;
     }
 
     private static CommandSpec drop(Shell shell) {
-        return Command.ofServer(shell, "drop", "Drops an index; entries stay as they are.")
-                .parameter(NAME, "Its name.")
+        return Command.ofServer(shell, "drop", "Drops an index without changing any entries.")
+                .parameter(NAME, "Index name.")
                 .example("concord index drop by-role")
                 .runs(call -> {
                     String name = call.parameter(NAME);
@@ -85,19 +87,19 @@ public final class IndexCommands {
                     }
                     call.answer()
                             .tell(
-                                    "index " + name + " is gone",
+                                    "dropped index " + name,
                                     json -> json.writeBooleanField("deleted", true));
                     return ExitCode.OK;
                 });
     }
 
     private static CommandSpec lookup(Shell shell) {
-        return Command.ofServer(shell, "lookup", "Finds the entries that have a value in an index.")
-                .parameter(NAME, "The index's name.")
-                .optionalParameter(VALUE, "The value: JSON, or else a text.")
-                .option(FROM, "VALUE", "All values from this one on, instead of one value.")
-                .option(TO, "VALUE", "Up to and with this one.")
-                .option(LIMIT, "N", "At most so many.")
+        return Command.ofServer(shell, "lookup", "Looks up entries by an indexed value.")
+                .parameter(NAME, "Index name.")
+                .optionalParameter(VALUE, "Value to look up: JSON, or else a string.")
+                .option(FROM, "VALUE", "Start of a range of values, inclusive.")
+                .option(TO, "VALUE", "End of the range, inclusive.")
+                .option(LIMIT, "N", "Maximum number of entries.")
                 .reads()
                 .example("concord index lookup by-role admin")
                 .example("concord index lookup by-age --from 18 --to 30")
@@ -110,7 +112,7 @@ public final class IndexCommands {
         Optional<Value> to = call.option(TO).map(Predicates::value);
         if (value.isPresent() == (from.isPresent() || to.isPresent())
                 || from.isPresent() != to.isPresent()) {
-            throw new UsageException("give one value, or " + FROM + " and " + TO);
+            throw new UsageException("specify either one value, or " + FROM + " and " + TO);
         }
         OptionalInt limit = call.count(LIMIT, 1);
         Stream<Entry> entries =

@@ -25,7 +25,7 @@ final class Input {
     /// @param what what it is, for the message
     /// @throws UsageException when it is no text
     static String text(Call call, String name, String what) throws IOException {
-        return text(bytes(call, name), what + " is not text in UTF-8");
+        return text(bytes(call, name), what + " is not valid UTF-8");
     }
 
     /// The text that bytes are, in UTF-8 or with a mark that says what it is.

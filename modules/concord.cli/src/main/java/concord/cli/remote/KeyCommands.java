@@ -39,12 +39,12 @@ final class KeyCommands {
     private static CommandSpec get(Shell shell) {
         return Command.ofServer(shell, "get", "Prints the value of a key.")
                 .parameter(KEY, "The key.")
-                .option(REVISION, "N", "As it was at this revision.")
+                .option(REVISION, "N", "Reads the key at this revision.")
                 .reads()
                 .note(
-                        "A text is printed without quotes, other JSON as it is stored, raw bytes as"
-                                + " they are. With --output json: the whole record, on one line. An"
-                                + " absent key is a failure.")
+                        "Strings are printed without quotes; other JSON and raw bytes are printed"
+                                + " as stored. With --output json, the whole entry is printed on"
+                                + " one line. Fails if the key does not exist.")
                 .example("concord get greeting")
                 .example("concord get config/app -o json")
                 .runs(KeyCommands::get);
@@ -69,8 +69,8 @@ final class KeyCommands {
             throw new UsageException(
                     "the value is "
                             + entry.value().length()
-                            + " raw bytes, which are not for a screen; send them to a file with"
-                            + " '> FILE', or see them as base64 with --output json");
+                            + " raw bytes, which could garble the terminal; redirect them with '>"
+                            + " FILE', or print them as base64 with --output json");
         } else {
             answer.bytes(entry.value().bytes());
         }
@@ -86,15 +86,14 @@ final class KeyCommands {
     private static CommandSpec put(Shell shell) {
         Command command = Command.ofServer(shell, "put", "Sets a key.").parameter(KEY, "The key.");
         ValueArgument.on(command)
-                .option(TTL, "TIME", "How long it lives, such as 30s, 10m or 2h.")
-                .option(LEASE, "ID", "It lives as long as this lease.");
+                .option(TTL, "TIME", "Time to live, such as 30s, 10m or 2h.")
+                .option(LEASE, "ID", "Attaches the key to this lease.");
         return WriteConditions.onPut(command)
-                .flag(PREVIOUS, "Prints the previous value, too.")
+                .flag(PREVIOUS, "Also prints the previous value.")
                 .note(
-                        "A put without --ttl ends a time to live that the key had. A value that"
-                                + " begins with '{', '[' or '\"' and is not JSON is refused; --text"
-                                + " stores it as it is. Arguments that begin with '-' come after"
-                                + " '--'.")
+                        "A put without --ttl clears the key's time to live. A value that starts"
+                                + " with '{', '[' or '\"' must be valid JSON, unless --text is"
+                                + " given. Place arguments that start with '-' after '--'.")
                 .example("concord put greeting hello")
                 .example("concord put config/app '{\"debug\": true}' --if-absent")
                 .example("concord put session/7 online --ttl 30s")
@@ -153,15 +152,10 @@ final class KeyCommands {
         Command command =
                 Command.ofServer(shell, "delete", "Deletes a key, or all keys with a prefix.")
                         .optionalParameter(KEY, "The key.")
-                        .option(
-                                PREFIX,
-                                "PREFIX",
-                                "All keys that begin with it, at one revision, instead of one key.");
+                        .option(PREFIX, "PREFIX", "Deletes all keys with this prefix atomically.");
         return WriteConditions.on(command)
-                .flag(PREVIOUS, "Prints the previous value, too.")
-                .note(
-                        "To delete an absent key is no failure: the answer says that there was"
-                                + " none. With a condition it is one.")
+                .flag(PREVIOUS, "Also prints the previous value.")
+                .note("Deleting a missing key is reported, but fails only if a condition is given.")
                 .example("concord delete greeting")
                 .example("concord delete --prefix session/")
                 .runs(KeyCommands::delete);
@@ -171,16 +165,17 @@ final class KeyCommands {
         Optional<String> prefix = call.option(PREFIX);
         Optional<String> given = call.optionalParameter(KEY);
         if (prefix.isPresent() == given.isPresent()) {
-            throw new UsageException("give a key or " + PREFIX + ", one of the two");
+            throw new UsageException("specify either a key or " + PREFIX);
         }
         if (prefix.isPresent()) {
             if (WriteConditions.isGiven(call) || call.flag(PREVIOUS)) {
                 throw new UsageException(
                         "conditions and "
                                 + PREVIOUS
-                                + " go with one key, and not with "
+                                + " apply to a single key, not to "
                                 + PREFIX
-                                + "; 'concord query --delete' deletes those of a condition");
+                                + "; use 'concord query --delete' to delete all keys that match a"
+                                + " condition");
             }
             return deleteAll(call, prefix.get());
         }
@@ -193,7 +188,9 @@ final class KeyCommands {
         }
         tellWrite(
                 call,
-                deleted.existed() ? "deleted, revision " + deleted.revision() : "there was none",
+                deleted.existed()
+                        ? "deleted, revision " + deleted.revision()
+                        : "no such key, nothing deleted",
                 deleted.previous(),
                 json -> {
                     json.writeBooleanField("deleted", deleted.existed());
@@ -205,7 +202,7 @@ final class KeyCommands {
     private static int deleteAll(Call call, String prefix) throws IOException {
         if (prefix.isEmpty()) {
             throw new UsageException(
-                    PREFIX + " is empty, which would be every key; delete them by their prefixes");
+                    PREFIX + " is empty, which would delete every key; specify a non-empty prefix");
         }
         long deleted = call.store().deleteWhere(Query.withPrefix(prefix));
         call.answer().tell("deleted " + deleted, json -> json.writeNumberField("deleted", deleted));
@@ -213,10 +210,12 @@ final class KeyCommands {
     }
 
     private static CommandSpec touch(Shell shell) {
-        return Command.ofServer(shell, "touch", "Sets how long a key lives from now on.")
+        return Command.ofServer(shell, "touch", "Resets the time to live of a key.")
                 .parameter(KEY, "The key.")
-                .parameter("TTL", "How long, such as 30s, 10m or 2h; a number is seconds.")
-                .note("Its value and version stay. An absent key is a failure.")
+                .parameter(
+                        "TTL",
+                        "Time to live, such as 30s, 10m or 2h; a plain number means seconds.")
+                .note("The value and version do not change. Fails if the key does not exist.")
                 .example("concord touch session/7 30s")
                 .runs(KeyCommands::touch);
     }
@@ -228,7 +227,7 @@ final class KeyCommands {
         WriteConditions.check(touched.outcome(), key);
         call.answer()
                 .tell(
-                        "lives " + call.parameter("TTL") + " from now",
+                        "expires in " + call.parameter("TTL"),
                         json ->
                                 json.writeNumberField(
                                         "ttl", Math.max(1, ttl.plusMillis(999).toSeconds())));

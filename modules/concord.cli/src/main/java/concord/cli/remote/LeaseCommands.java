@@ -28,9 +28,9 @@ public final class LeaseCommands {
     }
 
     private static CommandSpec grant(Shell shell) {
-        return Command.ofServer(shell, "grant", "Grants a lease; prints its id.")
-                .parameter(TTL, "How long it lives, such as 30s or 10m; a number is seconds.")
-                .note("Keys that are put with --lease ID live as long as it does.")
+        return Command.ofServer(shell, "grant", "Grants a lease and prints its id.")
+                .parameter(TTL, "Time to live, such as 30s or 10m; a plain number means seconds.")
+                .note("Keys written with --lease ID are deleted when the lease ends.")
                 .example("concord lease grant 30s")
                 .runs(call -> {
                     var ttl = Durations.parse(TTL, call.parameter(TTL));
@@ -88,8 +88,8 @@ public final class LeaseCommands {
     }
 
     private static CommandSpec show(Shell shell) {
-        return Command.ofServer(shell, "show", "Prints a lease and the keys that belong to it.")
-                .parameter(ID, "Its id.")
+        return Command.ofServer(shell, "show", "Prints a lease and its attached keys.")
+                .parameter(ID, "Lease id.")
                 .reads()
                 .example("concord lease show 42")
                 .runs(LeaseCommands::show);
@@ -128,23 +128,22 @@ public final class LeaseCommands {
     }
 
     private static CommandSpec keepAlive(Shell shell) {
-        return Command.ofServer(
-                        shell, "keep-alive", "Lets a lease live its whole time again, from now on.")
-                .parameter(ID, "Its id.")
+        return Command.ofServer(shell, "keep-alive", "Renews a lease for its full time to live.")
+                .parameter(ID, "Lease id.")
                 .example("concord lease keep-alive 42")
                 .runs(call -> {
                     Lease lease = call.store().leases().keepAlive(call.numberParameter(ID));
                     call.answer()
                             .tell(
-                                    "lives until " + lease.expiresAt(),
+                                    "expires at " + lease.expiresAt(),
                                     json -> fields(json, lease, lease.ttl()));
                     return ExitCode.OK;
                 });
     }
 
     private static CommandSpec revoke(Shell shell) {
-        return Command.ofServer(shell, "revoke", "Ends a lease: its keys are deleted.")
-                .parameter(ID, "Its id.")
+        return Command.ofServer(shell, "revoke", "Revokes a lease and deletes its keys.")
+                .parameter(ID, "Lease id.")
                 .example("concord lease revoke 42")
                 .runs(call -> {
                     long id = call.numberParameter(ID);

@@ -36,9 +36,9 @@ final class Listening {
             } catch (ConnectException e) {
                 refused.add(endpoint + " refuses connections");
             } catch (UnknownHostException e) {
-                refused.add(endpoint + ": there is no host " + host);
+                refused.add(endpoint + ": unknown host " + host);
             } catch (SocketTimeoutException e) {
-                refused.add(endpoint + " does not answer");
+                refused.add(endpoint + " timed out");
             } catch (IOException e) {
                 refused.add(endpoint + ": " + e.getMessage());
             }

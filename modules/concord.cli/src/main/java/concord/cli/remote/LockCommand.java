@@ -26,27 +26,23 @@ final class LockCommand {
     private LockCommand() {}
 
     static CommandSpec spec(Shell shell) {
-        return Command.ofServer(
-                        shell,
-                        "lock",
-                        "Runs a program while it holds a lock that all machines share.")
+        return Command.ofServer(shell, "lock", "Runs a program while holding a distributed lock.")
                 .option(
                         WAIT,
                         "TIME",
-                        "How long to wait for the lock, such as 0 or 10m. Without it: until it is"
-                                + " free.")
+                        "How long to wait for the lock, such as 0 or 10m. Default: indefinitely.")
                 .option(
                         TTL,
                         "TIME",
-                        "How long it stays locked after this machine has died. Without it: 15s.")
-                .parameter(NAME, "The lock.")
+                        "How long the lock stays held if this machine fails. Default: 15s.")
+                .parameter(NAME, "Lock name.")
                 .parameters(COMMAND, "The program and its arguments.")
                 .takesTheRest()
                 .note(
-                        "Ends as the program does, with its exit code, or with 75 when the lock was"
-                                + " not free in time, or was lost: then the program is told to end."
-                                + " It finds the fencing token in CONCORD_LOCK_TOKEN, a number that"
-                                + " is greater each time.")
+                        "Exits with the program's exit code, or with 75 if the lock was not"
+                                + " acquired in time or was lost. If the lock is lost, the program"
+                                + " is asked to terminate. CONCORD_LOCK_TOKEN passes the program a"
+                                + " fencing token, a number that increases with each acquisition.")
                 .example("concord lock nightly-report ./report --all")
                 .example("concord lock --wait 0 backup tar -czf backup.tgz data")
                 .runs(LockCommand::lock);
@@ -63,9 +59,9 @@ final class LockCommand {
             call.shell()
                     .terminal()
                     .complain(
-                            "the lock '"
+                            "cannot acquire the lock '"
                                     + name
-                                    + "' is not free"
+                                    + "'"
                                     + lock.holder()
                                             .filter(it -> !it.isEmpty())
                                             .map(it -> ": it is held for '" + it + "'")
@@ -83,8 +79,8 @@ final class LockCommand {
                 .complain(
                         "the lock '"
                                 + name
-                                + "' was lost: no server answered for its time to live. The program"
-                                + " was told to end");
+                                + "' was lost: no server responded within its time to live. The"
+                                + " program was asked to terminate");
         return NOT_HELD;
     }
 

@@ -82,16 +82,16 @@ final class Predicates {
             throw new UsageException(
                     "'"
                             + text
-                            + "' has a text that is not quoted rightly; write it as \"done\" or"
-                            + " 'done', with straight quotes");
+                            + "' has an incorrectly quoted string; write it as \"done\" or 'done',"
+                            + " with straight quotes");
         }
         if (JOINED.matcher(operand).matches()) {
             throw new UsageException(
                     "'"
                             + text
-                            + "' is more than one comparison; give the option once for each, and"
-                            + " all of them have to hold, or write the JSON of a query's where. A"
-                            + " text with such words needs quotes: '/title = \"this and that\"'");
+                            + "' is more than one comparison; repeat the option for each (all must"
+                            + " match), or use the JSON form of a query's 'where'. Quote a string"
+                            + " that contains such words: '/title = \"this and that\"'");
         }
         return Value.of(operand);
     }
@@ -100,9 +100,9 @@ final class Predicates {
         return new UsageException(
                 "'"
                         + text
-                        + "' is not a predicate; it must be such as '/age >= 30', '/email exists',"
+                        + "' is not a predicate; it must look like '/age >= 30', '/email exists',"
                         + " '/role in [\"admin\",\"editor\"]', '/name starts-with A', '/tags"
-                        + " contains red', or the JSON of a query's where");
+                        + " contains red', or the JSON form of a query's 'where'");
     }
 
     /// A value: JSON, or a text without its quotes when it is no JSON.

@@ -33,7 +33,7 @@ final class RangeCommands {
     private static final String DELETE = "--delete";
     private static final String ALL = "--all";
     private static final String QUERY = "QUERY";
-    private static final String LINES = "With --output json: an object a line.";
+    private static final String LINES = "With --output json, prints one object per line.";
 
     private RangeCommands() {}
 
@@ -42,22 +42,25 @@ final class RangeCommands {
     }
 
     private static Command shape(Command command) {
-        return command.option(LIMIT, "N", "At most so many.")
-                .flag(REVERSE, "The last key first.")
-                .flag(KEYS_ONLY, "Without values.")
-                .flag(COUNT, "How many there are, instead of them.");
+        return command.option(LIMIT, "N", "Maximum number of entries.")
+                .flag(REVERSE, "Sorts keys in descending order.")
+                .flag(KEYS_ONLY, "Omits the values.")
+                .flag(COUNT, "Prints only the number of entries.");
     }
 
     private static CommandSpec list(Shell shell) {
         Command command =
-                Command.ofServer(shell, "list", "Lists keys in their order, with their values.")
-                        .option(PREFIX, "PREFIX", "Keys that begin with it.")
-                        .option(FROM, "KEY", "From this key on.")
-                        .option(TO, "KEY", "Up to and without this key.");
+                Command.ofServer(shell, "list", "Lists keys and their values in key order.")
+                        .option(PREFIX, "PREFIX", "Only keys with this prefix.")
+                        .option(FROM, "KEY", "Start key, inclusive.")
+                        .option(TO, "KEY", "End key, exclusive.");
         return shape(command)
-                .option(REVISION, "N", "As they were at this revision.")
+                .option(REVISION, "N", "Reads the keys at this revision.")
                 .reads()
-                .note("All are of one revision, printed as they come, however many. " + LINES)
+                .note(
+                        "All entries are read at one revision and streamed, so the result can be of"
+                                + " any size. "
+                                + LINES)
                 .example("concord list --prefix config/")
                 .example("concord list --keys-only --limit 20")
                 .example("concord list -o json | jq .key")
@@ -71,7 +74,7 @@ final class RangeCommands {
             if (revision.isPresent() || call.flag(LIMIT)) {
                 throw new UsageException(
                         COUNT
-                                + " counts all of the newest; leave out "
+                                + " counts all matching keys at the current revision; omit "
                                 + REVISION
                                 + " and "
                                 + LIMIT);
@@ -95,7 +98,7 @@ final class RangeCommands {
         Optional<Key> from = call.option(FROM).map(Key::of);
         Optional<Key> to = call.option(TO).map(Key::of);
         if (prefix.isPresent() && (from.isPresent() || to.isPresent())) {
-            throw new UsageException("give " + PREFIX + ", or " + FROM + " and " + TO);
+            throw new UsageException("specify either " + PREFIX + ", or " + FROM + " and " + TO);
         }
         Range bounds = Range.prefix(prefix.orElse(""));
         return new Range(
@@ -115,29 +118,30 @@ final class RangeCommands {
 
     private static CommandSpec query(Shell shell) {
         Command command =
-                Command.ofServer(shell, "query", "Finds entries by their keys and their content.")
+                Command.ofServer(shell, "query", "Finds entries by key and by value.")
                         .optionalParameter(
                                 QUERY,
-                                "A whole query as JSON, instead of the options; '-' reads it from"
-                                        + " standard input, '@FILE' from a file.")
+                                "The query as JSON, instead of options; '-' reads it from standard"
+                                        + " input, '@FILE' from a file.")
                         .options(
                                 WHERE,
                                 "PREDICATE",
-                                "What has to hold of the value, such as '/age >= 30'; of several,"
-                                        + " all.")
-                        .option(PREFIX, "TEXT", "Keys that begin with it.")
-                        .option(SUFFIX, "TEXT", "Keys that end with it.")
-                        .option(CONTAINS, "TEXT", "Keys with it in them.")
-                        .option(PATTERN, "REGEX", "Keys in which this pattern of RE2 is found.")
-                        .option(FROM, "KEY", "From this key on.")
-                        .option(TO, "KEY", "Up to and with this key.");
+                                "Predicate on the value, such as '/age >= 30'. Repeatable; all must"
+                                        + " match.")
+                        .option(PREFIX, "TEXT", "Only keys with this prefix.")
+                        .option(SUFFIX, "TEXT", "Only keys with this suffix.")
+                        .option(CONTAINS, "TEXT", "Only keys that contain this text.")
+                        .option(
+                                PATTERN,
+                                "REGEX",
+                                "Only keys that match this RE2 pattern (unanchored).")
+                        .option(FROM, "KEY", "Start key, inclusive.")
+                        .option(TO, "KEY", "End key, inclusive.");
         return shape(command)
-                .option(OFFSET, "N", "Leaves out the first so many.")
-                .flag(
-                        EXPLAIN,
-                        "How they would be found: by which index, or by looking at which keys.")
-                .flag(DELETE, "Deletes them, at one revision, instead of printing them.")
-                .flag(ALL, "With " + DELETE + ": every key, where nothing else says which.")
+                .option(OFFSET, "N", "Skips the first N entries.")
+                .flag(EXPLAIN, "Prints the query plan: the index used or the key range scanned.")
+                .flag(DELETE, "Deletes the matching entries atomically instead of printing them.")
+                .flag(ALL, "Allows " + DELETE + " without a filter, which deletes every key.")
                 .reads()
                 .note(
                         "Predicates: = != < <= > >= with a value, 'in' with a list, 'exists',"
@@ -146,7 +150,8 @@ final class RangeCommands {
                 .example("concord query --prefix user/ --where '/age >= 30'")
                 .example("concord query --where '/role in [\"admin\",\"editor\"]' --count")
                 .example(
-                        "concord query '{\"where\": {\"field\": \"/age\", \"op\": \"<\", \"value\": 30}}'")
+                        "concord query '{\"where\": {\"field\": \"/age\", \"op\": \"<\", \"value\":"
+                                + " 30}}'")
                 .runs(RangeCommands::query);
     }
 
@@ -156,9 +161,9 @@ final class RangeCommands {
         if (call.flag(DELETE) && query.isWhole() && !call.flag(ALL)) {
             throw new UsageException(
                     DELETE
-                            + " without anything to look for would delete every key; if that is"
-                            + " meant, add "
-                            + ALL);
+                            + " without a filter would delete every key; add "
+                            + ALL
+                            + " to confirm");
         }
         if (call.flag(DELETE)) {
             call.option(PATTERN).ifPresent(Globs::check);
@@ -190,7 +195,7 @@ final class RangeCommands {
                         WHERE, PREFIX, SUFFIX, CONTAINS, PATTERN, FROM, TO, LIMIT, OFFSET, REVERSE,
                         KEYS_ONLY)) {
             if (call.flag(option)) {
-                throw new UsageException("give a query or " + option + ", not both");
+                throw new UsageException("specify a query or " + option + ", not both");
             }
         }
         return Query.parse(text(call, whole.get()));
@@ -230,9 +235,9 @@ final class RangeCommands {
                                 "by index "
                                         + name
                                         + plan.predicate()
-                                                .map(it -> ", which answers " + it.toJson())
+                                                .map(it -> ", which covers " + it.toJson())
                                                 .orElse(""))
-                        .orElse("by looking at every key from " + from + " to " + to);
+                        .orElse("by scanning every key from " + from + " to " + to);
         call.answer()
                 .tell(
                         text,

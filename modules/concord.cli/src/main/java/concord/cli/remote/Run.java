@@ -13,7 +13,7 @@ final class Run {
 
     /// What to do when no server answers.
     static final String START_ONE =
-            "start a server with 'concord start', or say where one is with --endpoint or"
+            "start a server with 'concord start', or pass its address with --endpoint or"
                     + " CONCORD_ENDPOINT";
 
     private Run() {}
@@ -86,11 +86,12 @@ final class Run {
         return switch (e) {
             case ConcordException.Unavailable _ when isUnanswered(e) -> START_ONE;
             case ConcordException.Unauthorized _ ->
-                    "give a token with CONCORD_TOKEN, --token-file or --token; an admin makes one"
-                            + " with 'concord token create'";
+                    "pass a token with CONCORD_TOKEN, --token-file or --token; an admin can create"
+                            + " one with 'concord token create'";
             case ConcordException.Forbidden _ ->
-                    "an admin can give the token's role what is missing: 'concord role put --help'";
-            case ConcordException.Timeout _ -> "give it more time with --timeout";
+                    "an admin can grant the missing permission to the token's role; see 'concord"
+                            + " role put --help'";
+            case ConcordException.Timeout _ -> "allow more time with --timeout";
             case ConcordException.Overloaded _ -> "try again in a moment";
             default -> "";
         };
@@ -103,7 +104,7 @@ final class Run {
     /// What a failure of input or output is for people.
     private static String reason(IOException e) {
         if (e instanceof NoSuchFileException missing) {
-            return "there is no file " + missing.getFile();
+            return "no such file: " + missing.getFile();
         }
         if (e instanceof FileSystemException file) {
             return file.getFile()

@@ -32,45 +32,49 @@ final class ServerOptions {
                 ArgGroupSpec.builder()
                         .validate(false)
                         .exclusive(false)
-                        .heading("%nThe server and the answer:%n")
+                        .heading("%nConnection and output:%n")
                         .addArg(
                                 option(
                                         ENDPOINT,
                                         "URL",
-                                        "Where it listens; several with commas, of which one that"
-                                                + " answers is asked. CONCORD_ENDPOINT, or "
+                                        "Server URL, or a comma-separated list for failover."
+                                                + " Default: CONCORD_ENDPOINT, or "
                                                 + DEFAULT_ENDPOINT
                                                 + "."))
                         .addArg(
                                 option(
                                         TOKEN,
                                         "TOKEN",
-                                        "Who asks. CONCORD_TOKEN, which other users of the machine"
-                                                + " cannot see."))
+                                        "Access token. Prefer CONCORD_TOKEN, which other local"
+                                                + " users cannot see."))
                         .addArg(
                                 option(
                                         TOKEN_FILE,
                                         "FILE",
-                                        "A file with the token, such as data/root-token."
+                                        "File with the token, such as data/root-token. Default:"
                                                 + " CONCORD_TOKEN_FILE."))
                         .addArg(
                                 option(
                                         CA,
                                         "FILE",
-                                        "Who signs the server's certificate, in PEM. CONCORD_CA, or"
-                                                + " whom Java trusts."))
+                                        "CA certificates (PEM) to verify the server with. Default:"
+                                                + " CONCORD_CA, or Java's trust store."))
                         .addArg(
                                 option(
                                         CERT,
                                         "FILE",
-                                        "A certificate of the client, where the server asks for one,"
-                                                + " in PEM. CONCORD_CERT."))
-                        .addArg(option(KEY, "FILE", "Its key, PKCS#8 in PEM. CONCORD_KEY."))
+                                        "Client certificate (PEM) for mutual TLS. Default:"
+                                                + " CONCORD_CERT."))
+                        .addArg(
+                                option(
+                                        KEY,
+                                        "FILE",
+                                        "Client private key (PKCS#8 PEM). Default: CONCORD_KEY."))
                         .addArg(
                                 option(
                                         TIMEOUT,
                                         "TIME",
-                                        "How long an operation may take, such as 500ms, 5s or 10m."
+                                        "Timeout per operation, such as 500ms, 5s or 10m. Default:"
                                                 + " CONCORD_TIMEOUT, or 5s."))
                         .addArg(Answer.option())
                         .build());
@@ -135,7 +139,7 @@ final class ServerOptions {
         Optional<String> certificate = given(call, CERT, "CONCORD_CERT");
         Optional<String> key = given(call, KEY, "CONCORD_KEY");
         if (certificate.isPresent() != key.isPresent()) {
-            throw new UsageException(CERT + " and " + KEY + " belong together; give both");
+            throw new UsageException(CERT + " and " + KEY + " must be used together");
         }
         Shell shell = call.shell();
         return certificate.map(name ->
@@ -151,7 +155,7 @@ final class ServerOptions {
         Optional<String> option = call.option(TOKEN);
         Optional<String> file = call.option(TOKEN_FILE);
         if (option.isPresent() && file.isPresent()) {
-            throw new UsageException("give " + TOKEN + " or " + TOKEN_FILE + ", not both");
+            throw new UsageException("specify " + TOKEN + " or " + TOKEN_FILE + ", not both");
         }
         if (option.isEmpty() && file.isEmpty()) {
             option = call.shell().variable("CONCORD_TOKEN");

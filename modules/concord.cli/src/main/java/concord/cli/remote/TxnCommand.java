@@ -21,30 +21,30 @@ final class TxnCommand {
     private TxnCommand() {}
 
     static CommandSpec spec(Shell shell) {
-        return Command.ofServer(
-                        shell, "txn", "Carries out several operations as one, if compares hold.")
+        return Command.ofServer(shell, "txn", "Runs a conditional transaction.")
                 .parameter(
                         TXN,
-                        "A file with the transaction as JSON; '-' is standard input; what begins"
-                                + " with '{' is the transaction itself.")
+                        "JSON file with the transaction, '-' for standard input, or inline JSON"
+                                + " that starts with '{'.")
                 .note(
-                        "{\"compare\": […], \"success\": […], \"failure\": […]}: when all compares"
-                                + " hold, 'success' is executed, else 'failure'; all writes have"
-                                + " one revision. A compare has key, op (= != < <= > >=), value and"
-                                + " a target: exists, value, version, mod_revision,"
+                        "{\"compare\": […], \"success\": […], \"failure\": […]} runs 'success' if"
+                                + " all comparisons hold, otherwise 'failure'. All writes share one"
+                                + " revision. A comparison has a key, an op (= != < <= > >=), a"
+                                + " value and a target: exists, value, version, mod_revision,"
                                 + " create_revision, lease, or field with its path. Operations are"
-                                + " put, get, delete, touch and range. With \"idempotency_key\" it"
-                                + " is executed once, however often it is sent.")
+                                + " put, get, delete, touch and range. With \"idempotency_key\", a"
+                                + " repeated transaction runs only once.")
                 .note(
-                        "Either way it was carried out, and the exit code is 0: the answer says"
-                                + " which was executed, as \"succeeded\" with --output json.")
+                        "The exit code is 0 for either branch. The output names the branch that"
+                                + " ran; with --output json, see \"succeeded\".")
                 .example("concord txn move.json")
                 .example(
                         "concord txn '{\"success\": [{\"put\": {\"key\": \"a\", \"value\": 1}},"
                                 + " {\"delete\": {\"key\": \"b\"}}]}'")
                 .example(
                         "concord txn '{\"compare\": [{\"key\": \"a\", \"target\": \"version\","
-                                + " \"op\": \"=\", \"value\": 1}], \"success\": [{\"put\": {\"key\":"
+                                + " \"op\": \"=\", \"value\": 1}], \"success\": [{\"put\":"
+                                + " {\"key\":"
                                 + " \"a\", \"value\": 2}}], \"failure\": [{\"get\": {\"key\":"
                                 + " \"a\"}}]}' -o json")
                 .runs(TxnCommand::txn);
@@ -65,8 +65,10 @@ final class TxnCommand {
         }
         String which =
                 result.succeeded()
-                        ? txn.compares().isEmpty() ? "executed" : "compares hold, success executed"
-                        : "a compare does not hold, failure executed";
+                        ? txn.compares().isEmpty()
+                                ? "executed"
+                                : "comparisons passed, ran the success branch"
+                        : "a comparison failed, ran the failure branch";
         call.answer().line(which + ": revision " + result.revision());
         Table table = Table.of("OPERATION", "RESULT", "KEY", "REVISION", "VALUE");
         for (int i = 0; i < result.results().size(); i++) {

@@ -26,11 +26,12 @@ final class ValueArgument {
     static Command on(Command command) {
         return command.optionalParameter(
                         VALUE,
-                        "The value: JSON when it is JSON, else a text. '-' reads standard input.")
+                        "The value: JSON if it parses, otherwise a string. '-' reads standard"
+                                + " input.")
                 .option(FILE, "FILE", "Reads the value from a file.")
-                .flag(TEXT, "Stores a text, whatever it looks like.")
-                .flag(JSON, "Refuses what is not JSON.")
-                .flag(RAW, "Stores the bytes as they are.");
+                .flag(TEXT, "Stores the value as a string, even if it looks like JSON.")
+                .flag(JSON, "Requires the value to be valid JSON.")
+                .flag(RAW, "Stores the value as raw bytes.");
     }
 
     static Value read(Call call) throws IOException {
@@ -40,10 +41,10 @@ final class ValueArgument {
         if (argument.isPresent() == file.isPresent()) {
             throw new UsageException(
                     argument.isPresent()
-                            ? "give a value or " + FILE + ", not both"
-                            : "there is no value; give one, or '-' for standard input, or "
+                            ? "specify a value or " + FILE + ", not both"
+                            : "missing value; pass a value, '-' for standard input, or "
                                     + FILE
-                                    + "; an empty text is ''");
+                                    + "; use '' for an empty string");
         }
         if (file.isPresent()) {
             byte[] bytes = Input.bytes(call, file.get());
@@ -60,12 +61,13 @@ final class ValueArgument {
             throw new UsageException(
                     "'"
                             + text
-                            + "' is a text here, and there is such a file: give "
+                            + "' would be stored as a string, but names a file: use "
                             + FILE
                             + " "
                             + text.substring(1)
-                            + " to store what it has, or "
-                            + TEXT);
+                            + " to store the contents, or "
+                            + TEXT
+                            + " to store the string");
         }
         return call.flag(RAW)
                 ? Value.raw(text.getBytes(StandardCharsets.UTF_8))
@@ -80,8 +82,7 @@ final class ValueArgument {
     }
 
     private static String textOf(byte[] bytes) {
-        return Input.text(
-                bytes, "the value is not text in UTF-8; store its bytes as they are with " + RAW);
+        return Input.text(bytes, "the value is not valid UTF-8; store it as raw bytes with " + RAW);
     }
 
     private static boolean isFile(Call call, String name) {
@@ -106,7 +107,7 @@ final class ValueArgument {
         try {
             return Value.json(text);
         } catch (ConcordException.InvalidRequest e) {
-            throw new UsageException(e.getMessage() + "\nto store it as a text, give " + TEXT);
+            throw new UsageException(e.getMessage() + "\nto store it as a string, use " + TEXT);
         }
     }
 

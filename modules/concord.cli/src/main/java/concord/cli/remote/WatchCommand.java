@@ -31,21 +31,24 @@ final class WatchCommand {
     private WatchCommand() {}
 
     static CommandSpec spec(Shell shell) {
-        return Command.ofServer(shell, "watch", "Prints changes as they come, until Ctrl-C.")
-                .optionalParameter(KEY, "The key. Without it and --prefix: every key.")
-                .option(PREFIX, "PREFIX", "Keys that begin with it.")
-                .option(PATTERN, "REGEX", "Keys in which this pattern of RE2 is found.")
+        return Command.ofServer(shell, "watch", "Streams changes until Ctrl-C.")
+                .optionalParameter(
+                        KEY, "Key to watch. Without a key or --prefix, watches every key.")
+                .option(PREFIX, "PREFIX", "Only keys with this prefix.")
+                .option(PATTERN, "REGEX", "Only keys that match this RE2 pattern (unanchored).")
                 .options(ONLY, "TYPE", "Only changes of this type: put, delete or expire.")
                 .option(
                         FROM,
                         "N",
-                        "From this revision on, past ones too. Without it: what changes from now on.")
-                .option(COUNT, "N", "Ends after so many changes.")
-                .option(FOR, "TIME", "Ends after this time, such as 30s or 10m.")
-                .flag(PREVIOUS, "Prints the previous value, too.")
+                        "Starts at this revision, replaying past changes. Default: new changes"
+                                + " only.")
+                .option(COUNT, "N", "Exits after N changes.")
+                .option(FOR, "TIME", "Exits after this duration, such as 30s or 10m.")
+                .flag(PREVIOUS, "Also prints the previous value.")
                 .note(
-                        "It survives a restart of the server, and goes on at another one: each change"
-                                + " comes once, in order. With --output json: an object a line.")
+                        "The watch survives server restarts and fails over to other endpoints. Each"
+                                + " change is delivered exactly once, in order. With --output json,"
+                                + " prints one object per line.")
                 .example("concord watch --prefix config/")
                 .example("concord watch greeting --count 1")
                 .example("concord watch --from-revision 1 -o json | jq .key")
@@ -78,7 +81,7 @@ final class WatchCommand {
     private static Watcher begin(Call call, Watch watch) throws IOException {
         Watcher watcher = call.store().watch(watch);
         if (call.shell().terminal().errIsScreen() && !call.flag(FROM)) {
-            call.shell().terminal().err().println("waiting for changes; Ctrl-C ends it");
+            call.shell().terminal().err().println("waiting for changes; press Ctrl-C to stop");
         }
         return watcher;
     }
@@ -93,7 +96,7 @@ final class WatchCommand {
         Optional<String> key = call.optionalParameter(KEY);
         Optional<String> prefix = call.option(PREFIX);
         if (key.isPresent() && prefix.isPresent()) {
-            throw new UsageException("give a key or " + PREFIX + ", not both");
+            throw new UsageException("specify a key or " + PREFIX + ", not both");
         }
         Watch watch =
                 Watch.range(

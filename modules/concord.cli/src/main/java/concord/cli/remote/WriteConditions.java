@@ -22,19 +22,19 @@ final class WriteConditions {
 
     /// Gives a command those that make sense for a key that is there.
     static Command on(Command command) {
-        return command.flag(PRESENT, "Only if the key is there.")
-                .option(VALUE, "VALUE", "Only if it has this value: JSON, or else a text.")
-                .option(REVISION, "N", "Only if it was last written at this revision.")
-                .option(VERSION, "N", "Only if it was written this often.")
+        return command.flag(PRESENT, "Only if the key exists.")
+                .option(VALUE, "VALUE", "Only if the key has this value: JSON, or else a string.")
+                .option(REVISION, "N", "Only if the key was last modified at this revision.")
+                .option(VERSION, "N", "Only if the key has this version (number of writes).")
                 .option(
                         WHERE,
                         "PREDICATE",
-                        "Only if this holds of its value, such as '/version < 2'.");
+                        "Only if the value matches this predicate, such as '/version < 2'.");
     }
 
     /// Gives a command all of them.
     static Command onPut(Command command) {
-        return on(command.flag(ABSENT, "Only if the key is not there."));
+        return on(command.flag(ABSENT, "Only if the key does not exist."));
     }
 
     /// Whether there is one.
@@ -72,7 +72,7 @@ final class WriteConditions {
                     throw new ConcordException.NotFound(
                             "there is no key '"
                                     + key
-                                    + "', and the write needs one; nothing was changed");
+                                    + "', but the write requires it to exist; nothing was changed");
             case CONDITION_FAILED ->
                     throw new ConcordException.ConditionFailed(
                             "the condition does not hold for key '"

@@ -118,8 +118,8 @@ class GenerateCommandTest {
         assertEquals(ExitCode.OK, generate("--out", "my certs", "--host", "db"));
         assertEquals(
                 """
-                Made for development, valid until TIME:
-                  'my certs/ca.pem' and 'my certs/ca-key.pem': the authority
+                Generated development certificates, valid until TIME:
+                  'my certs/ca.pem' and 'my certs/ca-key.pem': the certificate authority
                   'my certs/server.pem' and 'my certs/server-key.pem': a server or member, as\
                  localhost, 127.0.0.1, ::1, db
                   'my certs/client.pem' and 'my certs/client-key.pem': a client
@@ -128,13 +128,13 @@ class GenerateCommandTest {
                   concord start --tls-cert 'my certs/server.pem' --tls-key 'my certs/server-key.pem'
                   curl --cacert 'my certs/ca.pem' https://localhost:4000/api/v1/health
 
-                HTTP, only for clients with a certificate:
+                HTTP with client certificates (mutual TLS):
                   concord start --tls-cert 'my certs/server.pem' --tls-key 'my certs/server-key.pem'\
                  --tls-client-ca 'my certs/ca.pem'
                   curl --cacert 'my certs/ca.pem' --cert 'my certs/client.pem' --key 'my certs/client-key.pem'\
                  https://localhost:4000/api/v1/health
 
-                Between the members of a cluster, in addition on each:
+                For TLS between cluster members, add on each member:
                   --raft-tls-cert 'my certs/server.pem' --raft-tls-key 'my certs/server-key.pem'\
                  --raft-tls-ca 'my certs/ca.pem'
                 """,
@@ -150,8 +150,8 @@ class GenerateCommandTest {
         assertEquals(ExitCode.FAILED, generate());
         assertEquals(Map.of("client.pem", "precious"), files("certs"));
         assertEquals(
-                "concord: certs/client.pem is there already, nothing was made; choose another --out,"
-                        + " or --force to replace all six files\n",
+                "concord: certs/client.pem already exists, nothing was generated; choose another"
+                        + " --out, or --force to replace all six files\n",
                 err.toString(StandardCharsets.UTF_8).replace(directory + "/", ""));
 
         assertEquals(ExitCode.OK, generate("--force"));
@@ -210,8 +210,8 @@ class GenerateCommandTest {
 
         assertEquals(before, files("two"));
         assertEquals(
-                "concord: two/ca.pem is of another authority, nothing was made; choose another"
-                        + " --out\n",
+                "concord: two/ca.pem belongs to a different CA, nothing was generated; choose"
+                        + " another --out\n",
                 err.toString(StandardCharsets.UTF_8).replace(directory + "/", ""));
     }
 
@@ -223,8 +223,8 @@ class GenerateCommandTest {
         assertTrue(
                 err.toString(StandardCharsets.UTF_8)
                         .contains(
-                                "choose another --out with --ca certs for one more of its"
-                                        + " authority, or --force to replace all six files"),
+                                "choose another --out with --ca certs to reuse its CA, or --force"
+                                        + " to replace all six files"),
                 () -> err.toString(StandardCharsets.UTF_8));
     }
 
@@ -267,7 +267,8 @@ class GenerateCommandTest {
         Files.writeString(directory.resolve("file"), "");
         assertEquals(ExitCode.FAILED, generate("--out", "file/certs"));
         assertTrue(
-                err.toString(StandardCharsets.UTF_8).startsWith("concord: not made: "),
+                err.toString(StandardCharsets.UTF_8)
+                        .startsWith("concord: cannot generate certificates: "),
                 () -> err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -165,14 +165,14 @@ class ConfigurationTest {
                     """
                     concord.yaml:2: http.prot is not a setting; did you mean http.port?
                     concord.yaml:3: http.port is 'many'; it must be a whole number from 0 to 65535
-                    CONCORD_HTTP_PROT is set, but no setting has that variable; did you mean\
+                    CONCORD_HTTP_PROT is set, but matches no setting; did you mean\
                      CONCORD_HTTP_PORT?
                     CONCORD_LIMITS_VALUE_MAX_BYTES: limits.value-max-bytes is '2G'; it must be a\
                      size from 1B to 1GiB, such as 512KiB, 16MiB or 1GiB
                     --http-port: http.port is '70000'; it must be a whole number from 0 to 65535
                     --htp-port is not an option; did you mean --http-port?
-                    --colour is not an option; 'concord start --help' lists what there is
-                    'please' is one argument too many\
+                    --colour is not an option; 'concord start --help' lists all settings
+                    unexpected argument 'please'\
                     """,
                     faults());
         }
@@ -205,9 +205,9 @@ class ConfigurationTest {
 
             assertEquals(
                     """
-                    concord.yaml:3: http.port was given before, in line 1
+                    concord.yaml:3: http.port is already set on line 1
                     concord.yaml:4: http.host has no value
-                    concord.yaml:5: zzz is not a setting; 'concord start --help' lists what there is\
+                    concord.yaml:5: zzz is not a setting; 'concord start --help' lists all settings\
                     """,
                     faults());
         }
@@ -226,8 +226,8 @@ class ConfigurationTest {
             assertEquals(
                     """
                     concord.yaml:1: cluster.members must be one value or a list of values
-                    concord.yaml:2: the name of a setting must be a plain text
-                    concord.yaml:3: there must be settings here, such as 'http.port: 4000'\
+                    concord.yaml:2: a setting name must be a plain string
+                    concord.yaml:3: expected settings, such as 'http.port: 4000'\
                     """,
                     faults());
         }
@@ -237,9 +237,7 @@ class ConfigurationTest {
         void root() throws IOException {
             configuration.file(yaml("- http.port: 1"));
 
-            assertEquals(
-                    "concord.yaml:1: there must be settings here, such as 'http.port: 4000'",
-                    faults());
+            assertEquals("concord.yaml:1: expected settings, such as 'http.port: 4000'", faults());
         }
 
         @Test
@@ -248,7 +246,8 @@ class ConfigurationTest {
             configuration.file(yaml("http:\n  port: 1\n host: a\n"));
 
             assertEquals(
-                    "concord.yaml:3: not valid YAML: expected <block end>, but found '<block mapping"
+                    "concord.yaml:3: not valid YAML: expected <block end>, but found '<block"
+                            + " mapping"
                             + " start>'",
                     faults());
         }
@@ -266,9 +265,9 @@ class ConfigurationTest {
 
             assertEquals(
                     """
-                    other.yaml: there is no such file
-                    latin1.yaml: it is not text in UTF-8; save it as UTF-8
-                    ../%s: it cannot be read (java.io.IOException: Is a directory)\
+                    other.yaml: no such file
+                    latin1.yaml: not valid UTF-8; save the file as UTF-8
+                    ../%s: cannot read the file (java.io.IOException: Is a directory)\
                     """
                             .formatted(directory.getFileName()),
                     faults());

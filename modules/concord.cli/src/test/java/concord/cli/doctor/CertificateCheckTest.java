@@ -93,7 +93,7 @@ class CertificateCheckTest {
         assertEquals(
                 Finding.failed(
                         "tls",
-                        "tls.cert is not set, and others of tls.* are",
+                        "tls.cert is not set, but other tls.* settings are",
                         "set tls.cert, tls.key, or none of them"),
                 finding);
     }
@@ -131,8 +131,7 @@ class CertificateCheckTest {
     void members_refuse_hosts_that_are_not_covered_and_clients_may() {
         Finding member = member(NOW, "n1.key", "10.0.0.2").orElseThrow();
         assertEquals(Finding.State.FAILED, member.state());
-        assertEquals(
-                "the certificate is for n1.test, 10.0.0.1, and not for 10.0.0.2", member.found());
+        assertEquals("the certificate is for n1.test, 10.0.0.1, not for 10.0.0.2", member.found());
 
         assertEquals(
                 Finding.State.WARNING,

@@ -57,7 +57,7 @@ class ClusterCheckTest {
                 Map.of(
                         "server", Finding.ok("server", "n1 at http://n1:4000, follower"),
                         "leader", Finding.ok("leader", "n1"),
-                        "quorum", Finding.ok("quorum", "3 of 3 voters answer: 1 may be lost"),
+                        "quorum", Finding.ok("quorum", "3 of 3 voters reachable: 1 can fail"),
                         "lag", Finding.ok("lag", "n3 is 7 entries behind"),
                         "versions", Finding.ok("versions", "0.1.0"),
                         "clocks",
@@ -72,15 +72,18 @@ class ClusterCheckTest {
         assertEquals(
                 Finding.warning(
                         "quorum",
-                        "2 of 3 voters answer: one more lost and writes stop",
-                        "start n3, or put another in its place with 'concord cluster replace'"),
+                        "2 of 3 voters reachable: one more failure stops writes",
+                        "start n3, or use 'concord cluster replace'"),
                 of("quorum", n1(MEMBERS.formatted("0", "null"))));
     }
 
     @Test
     void a_majority_that_is_silent_fails() {
         assertEquals(
-                Finding.failed("quorum", "1 of 3 voters answer: writes stop", "start n2, n3"),
+                Finding.failed(
+                        "quorum",
+                        "1 of 3 voters reachable: no quorum, writes fail",
+                        "start n2, n3"),
                 of("quorum", n1(MEMBERS.formatted("null", "null"))));
     }
 
@@ -104,8 +107,8 @@ class ClusterCheckTest {
         assertEquals(
                 Finding.warning(
                         "versions",
-                        "n1 has 0.1.0, n2 has 0.2.0",
-                        "finish the upgrade, one member after the other"),
+                        "n1 runs 0.1.0, n2 runs 0.2.0",
+                        "finish the upgrade, one member at a time"),
                 of("versions", n1, n2));
         Finding clocks = of("clocks", n1, n2);
         assertEquals("n2 and n1 are 603 ms apart, give or take 2", clocks.found());
@@ -122,7 +125,7 @@ class ClusterCheckTest {
                         Optional.empty(),
                         "a token is needed");
         assertEquals(
-                "http://n1:4000 answers, and tells no more: a token is needed",
+                "http://n1:4000 is reachable, but refused the status request: a token is needed",
                 of("server", closed).found());
     }
 }

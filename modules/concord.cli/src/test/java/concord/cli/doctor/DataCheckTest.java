@@ -35,7 +35,7 @@ class DataCheckTest {
         Path data = directory.resolve("a/b");
 
         assertEquals(
-                Finding.ok("data.dir", data + " is not there yet; the start makes it"),
+                Finding.ok("data.dir", data + " does not exist yet; it is created at startup"),
                 of(data).getFirst());
         assertTrue(Files.notExists(directory.resolve("a")));
     }
@@ -44,8 +44,8 @@ class DataCheckTest {
     void a_directory_that_is_there_can_be_written() throws IOException {
         assertEquals(
                 List.of(
-                        Finding.ok("data.dir", directory + " can be written"),
-                        Finding.ok("data.dir lock", "free, no member runs with it")),
+                        Finding.ok("data.dir", directory + " is writable"),
+                        Finding.ok("data.dir lock", "free, no member is using the directory")),
                 of(directory).subList(0, 2));
     }
 
@@ -59,8 +59,8 @@ class DataCheckTest {
         assertEquals(
                 Finding.failed(
                         "data.dir",
-                        directory + " belongs to node.id 'n2', and node.id is 'n1'",
-                        "set node.id back, or use another data.dir"),
+                        directory + " belongs to node.id 'n2', but node.id is 'n1'",
+                        "restore the original node.id, or use another data.dir"),
                 of(directory).getFirst());
     }
 
@@ -82,10 +82,10 @@ class DataCheckTest {
                 FileLock lock = channel.lock()) {
             assertTrue(lock.isValid());
             assertEquals(
-                    Finding.ok("data.dir lock", "held by the member that runs (process 4711)"),
+                    Finding.ok("data.dir lock", "held by the running member (process 4711)"),
                     of(directory).get(1));
         }
-        assertEquals("free, no member runs with it", of(directory).get(1).found());
+        assertEquals("free, no member is using the directory", of(directory).get(1).found());
         assertEquals("4711", Files.readString(file));
     }
 
@@ -113,8 +113,8 @@ class DataCheckTest {
         assertEquals(Finding.State.OK, DiskCheck.of(1, 2, 9.9).state());
         assertEquals(Finding.State.WARNING, DiskCheck.of(1, 1, 1, 10.1).state());
         assertEquals(
-                "fsync of 4 KiB takes 2.00 ms, 1 % of them more than 3.00 ms; a write alone waits"
-                        + " for one",
+                "fsync of 4 KiB takes 2.00 ms (p99 3.00 ms); an unbatched write waits for one"
+                        + " fsync",
                 DiskCheck.of(3, 1, 2).found());
     }
 

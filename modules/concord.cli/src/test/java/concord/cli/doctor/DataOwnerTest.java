@@ -45,7 +45,7 @@ class DataOwnerTest {
 
         assertEquals(Optional.empty(), DataOwner.closed(directory));
         assertEquals(
-                Optional.of(file + " belongs to " + owner + " and is closed to " + owner),
+                Optional.of(file + " belongs to " + owner + " and is not accessible to " + owner),
                 DataOwner.closed(directory, it -> !it.equals(file)).map(DataOwner.Closed::fault));
     }
 

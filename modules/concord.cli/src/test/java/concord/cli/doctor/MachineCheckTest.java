@@ -20,14 +20,14 @@ class MachineCheckTest {
         MachineCheck check = new MachineCheck(10_000);
 
         assertEquals(Finding.ok("open files", "65536 at most"), check.ofOpenFiles(65_536));
-        assertEquals("1024, and http.connections-max is 10000", check.ofOpenFiles(1024).found());
+        assertEquals("1024, but http.connections-max is 10000", check.ofOpenFiles(1024).found());
         assertEquals(Finding.State.WARNING, check.ofOpenFiles(1024).state());
     }
 
     @Test
     void memory_is_for_entries() {
         assertEquals(
-                "4.0 GiB, of which half is the heap: about 3,702,558 small entries",
+                "4.0 GiB, half of it for the heap: about 3,702,558 small entries",
                 MachineCheck.ofMemory(4L << 30).found());
         assertEquals(Finding.State.WARNING, MachineCheck.ofMemory(256L << 20).state());
     }

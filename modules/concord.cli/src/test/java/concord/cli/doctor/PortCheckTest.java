@@ -49,7 +49,7 @@ class PortCheckTest {
         Finding finding = check(FREE, true).finding(() -> false);
 
         assertEquals(Finding.State.FAILED, finding.state());
-        assertEquals(at() + " is held by java (process " + self + ")", finding.found());
+        assertEquals(at() + " is in use by java (process " + self + ")", finding.found());
         assertEquals(Finding.State.WARNING, check(FREE, false).finding(() -> false).state());
     }
 
@@ -60,7 +60,7 @@ class PortCheckTest {
         assertEquals(
                 Finding.ok(
                         "http.port",
-                        at() + " is held by the member that runs (process " + self + ")"),
+                        at() + " is in use by the running member (process " + self + ")"),
                 check(own, true).finding(() -> false));
     }
 
@@ -79,18 +79,20 @@ class PortCheckTest {
         Finding unknown =
                 new PortCheck(FREE, "raft.port", "no.such.host.invalid", 7000, true)
                         .finding(() -> false);
-        assertEquals("there is no host no.such.host.invalid", unknown.found());
-        assertEquals("set raft.host to a name or an address of this machine", unknown.advice());
+        assertEquals("unknown host no.such.host.invalid", unknown.found());
+        assertEquals(
+                "set raft.host to a local address, or to 0.0.0.0 for all interfaces",
+                unknown.advice());
 
         Finding elsewhere =
                 new PortCheck(FREE, "raft.port", "192.0.2.1", 7000, true).finding(() -> false);
-        assertEquals("192.0.2.1 is no address of this machine", elsewhere.found());
+        assertEquals("192.0.2.1 is not an address of this machine", elsewhere.found());
     }
 
     @Test
     void any_free_port_is_fine() {
         assertEquals(
-                Finding.ok("http.port", "any free one"),
+                Finding.ok("http.port", "any free port"),
                 new PortCheck(FREE, "http.port", HOST, 0, true).finding(() -> false));
     }
 }

@@ -124,7 +124,7 @@ class ServerProbeTest {
                 });
 
         IOException e = assertThrows(IOException.class, () -> probe.ask(endpoint()));
-        assertTrue(String.valueOf(e.getMessage()).startsWith("something else"), e::toString);
+        assertTrue(String.valueOf(e.getMessage()).startsWith("not a Concord server"), e::toString);
     }
 
     @Test

@@ -99,8 +99,8 @@ class CellsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "key,value#a,1,2|2|the row does not fit the first line",
-                "key,value#a,\u00e4|1|is not text in UTF-8",
+                "key,value#a,1,2|2|the row does not match the header row",
+                "key,value#a,\u00e4|1|is not valid UTF-8",
             })
     void says_what_is_wrong(String file, long line, String message) throws IOException {
         ImportSource rows =

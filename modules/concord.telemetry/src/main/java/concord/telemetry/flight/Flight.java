@@ -18,7 +18,7 @@ final class Flight {
     /// Proposals of this member were committed.
     @Name("concord.Commit")
     @Label("Commit")
-    @Description("Proposals of this member were committed and applied here, in one batch")
+    @Description("A batch of this member's proposals was committed and applied locally")
     @Category("Concord")
     @StackTrace(false)
     static final class Commit extends Event {
@@ -33,7 +33,7 @@ final class Flight {
     /// An entry of the log was applied.
     @Name("concord.Apply")
     @Label("Apply")
-    @Description("An entry of the log was applied")
+    @Description("A log entry was applied")
     @Category("Concord")
     @StackTrace(false)
     static final class Apply extends Event {
@@ -51,7 +51,7 @@ final class Flight {
     /// A read has waited.
     @Name("concord.Barrier")
     @Label("Read barrier")
-    @Description("A read waited until the local state held all that it must see")
+    @Description("A read waited for the local state to catch up")
     @Category("Concord")
     @StackTrace(false)
     static final class Barrier extends Event {

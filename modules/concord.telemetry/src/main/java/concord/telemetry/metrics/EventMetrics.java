@@ -93,7 +93,7 @@ final class EventMetrics {
         Family barrier =
                 Family.histogram(
                         "concord_read_barrier_duration_seconds",
-                        "How long reads waited until this member was up to date.",
+                        "Time reads waited for this member to catch up.",
                         "consistency");
         barriers.forEach((level, histogram) -> barrier.add(histogram, level.toString()));
         Written last = newest.get();
@@ -101,37 +101,29 @@ final class EventMetrics {
         return List.of(
                 Family.histogram(
                                 "concord_commit_duration_seconds",
-                                "From a batch of this member's writes to its commit and application.")
+                                "Time to commit and apply a batch of this member's writes.")
                         .add(commit)
                         .done(),
-                Family.histogram(
-                                "concord_apply_duration_seconds",
-                                "How long it took to apply an entry of the log.")
+                Family.histogram("concord_apply_duration_seconds", "Time to apply a log entry.")
                         .add(apply)
                         .done(),
                 Family.histogram(
-                                "concord_apply_batch_commands",
-                                "How many commands an entry of the log had.")
+                                "concord_apply_batch_commands", "Number of commands per log entry.")
                         .add(applied)
                         .done(),
                 barrier.done(),
-                Family.histogram(
-                                "concord_snapshot_duration_seconds",
-                                "How long it took to write a snapshot.")
+                Family.histogram("concord_snapshot_duration_seconds", "Time to write a snapshot.")
                         .add(snapshot)
                         .done(),
-                Family.gauge("concord_snapshot_bytes", "The size of the newest snapshot.")
+                Family.gauge("concord_snapshot_bytes", "Size of the latest snapshot.")
                         .add(last.bytes())
                         .done(),
-                Family.gauge(
-                                "concord_snapshot_index",
-                                "The log index that the newest snapshot stands at.")
+                Family.gauge("concord_snapshot_index", "Log index of the latest snapshot.")
                         .add(last.at())
                         .done(),
                 Family.gauge(
                                 "concord_snapshot_timestamp_seconds",
-                                "When the newest snapshot was written; 0 when none was since the"
-                                        + " start.")
+                                "Time of the latest snapshot; 0 if none since startup.")
                         .add(last.atMillis() * MILLIS)
                         .done(),
                 Family.counter(
@@ -139,38 +131,31 @@ final class EventMetrics {
                                 "Snapshots that could not be written.")
                         .add(snapshotFailures.sum())
                         .done(),
-                Family.histogram(
-                                "concord_backup_duration_seconds",
-                                "How long it took to make a backup.")
+                Family.histogram("concord_backup_duration_seconds", "Time to create a backup.")
                         .add(backup)
                         .done(),
-                Family.gauge("concord_backup_bytes", "The size of the newest backup.")
+                Family.gauge("concord_backup_bytes", "Size of the latest backup.")
                         .add(backedUpLast.bytes())
                         .done(),
-                Family.gauge(
-                                "concord_backup_revision",
-                                "The revision that the newest backup holds.")
+                Family.gauge("concord_backup_revision", "Revision of the latest backup.")
                         .add(backedUpLast.at())
                         .done(),
                 Family.gauge(
                                 "concord_backup_timestamp_seconds",
-                                "When this member made its newest backup; 0 when it has made none"
-                                        + " since its start.")
+                                "Time of this member's latest backup; 0 if none since startup.")
                         .add(backedUpLast.atMillis() * MILLIS)
                         .done(),
-                Family.counter(
-                                "concord_backup_failures_total",
-                                "Backups of the schedule that could not be made.")
+                Family.counter("concord_backup_failures_total", "Scheduled backups that failed.")
                         .add(backupFailures.sum())
                         .done(),
                 Family.counter(
                                 "concord_raft_leader_changes_total",
-                                "How often this member has seen a new leader.")
+                                "Leader changes seen by this member.")
                         .add(leaderChanges.sum())
                         .done(),
                 Family.gauge(
                                 "concord_disk_full",
-                                "1 while writes are refused because the disk has too little room.")
+                                "1 while writes are rejected because disk space is low.")
                         .add(diskFull ? 1 : 0)
                         .done());
     }

@@ -23,63 +23,66 @@ final class MemberMetrics {
     }
 
     private static void ready(List<MetricFamilySamples> all, boolean ready) {
-        gauge(all, "concord_ready", "1 while the member serves.", ready ? 1 : 0);
+        gauge(
+                all,
+                "concord_ready",
+                "1 while the member is ready to serve requests.",
+                ready ? 1 : 0);
     }
 
     private static void leads(List<MetricFamilySamples> all, boolean leads) {
-        gauge(all, "concord_raft_is_leader", "1 on the member that leads.", leads ? 1 : 0);
+        gauge(all, "concord_raft_is_leader", "1 if this member is the leader.", leads ? 1 : 0);
     }
 
     static List<MetricFamilySamples> collect(Vitals vitals) {
         Status status = vitals.status();
         List<MetricFamilySamples> all = new ArrayList<>();
         ready(all, status.ready());
-        gauge(all, "concord_store_keys", "How many keys there are.", status.keys());
+        gauge(all, "concord_store_keys", "Number of keys.", status.keys());
         gauge(all, "concord_store_bytes", "Bytes of keys and values.", status.bytes());
         gauge(
                 all,
                 "concord_store_memory_bytes",
-                "Heap that the store takes without its history, about.",
+                "Estimated heap used by the store, excluding history.",
                 vitals.heldBytes());
         gauge(
                 all,
                 "concord_store_memory_max_bytes",
-                "What it may take, on every member; beyond it only what makes room is accepted.",
+                "Memory limit of the store on every member; above it, only writes that free memory"
+                        + " are accepted.",
                 vitals.storeMaxBytes());
-        gauge(all, "concord_store_revision", "The revision of the store.", status.revision());
+        gauge(all, "concord_store_revision", "Current revision of the store.", status.revision());
         gauge(
                 all,
                 "concord_history_revisions",
-                "How many past revisions can be read.",
+                "Number of past revisions that can be read.",
                 status.revision() - vitals.oldestRevision());
         gauge(
                 all,
                 "concord_history_bytes",
-                "Heap that the history takes, about.",
+                "Estimated heap used by the history.",
                 vitals.historyBytes());
         gauge(
                 all,
                 "concord_raft_commit_index",
-                "The last log index known to be committed.",
+                "Highest log index known to be committed.",
                 status.commitIndex());
         gauge(
                 all,
                 "concord_raft_applied_index",
-                "The last log index applied here.",
+                "Highest log index applied on this member.",
                 status.appliedIndex());
-        gauge(all, "concord_raft_term", "The term of Raft.", status.term());
+        gauge(all, "concord_raft_term", "Current Raft term.", status.term());
         leads(all, status.role() == Role.LEADER);
         all.add(
-                Family.counter(
-                                "concord_expired_keys_total",
-                                "Keys removed because their time was over.")
+                Family.counter("concord_expired_keys_total", "Keys removed because they expired.")
                         .add(vitals.expiredKeys())
                         .done());
-        gauge(all, "concord_watchers", "How many watches there are.", vitals.watchers());
+        gauge(all, "concord_watchers", "Number of open watches.", vitals.watchers());
         gauge(
                 all,
                 "concord_watch_lag_revisions",
-                "What the watch that is farthest behind has to read yet.",
+                "Revisions that the slowest watch has yet to read.",
                 vitals.watchLag());
         vitals.audit().ifPresent(counts -> addAudit(all, counts));
         addMembers(all, vitals);
@@ -89,25 +92,23 @@ final class MemberMetrics {
     /// What has become of what was to be written down.
     private static void addAudit(List<MetricFamilySamples> all, AuditCounts counts) {
         all.add(
-                Family.counter("concord_audit_events_total", "Lines written to the audit trail.")
+                Family.counter("concord_audit_events_total", "Events written to the audit trail.")
                         .add(counts.written())
                         .done());
         all.add(
                 Family.counter(
                                 "concord_audit_dropped_total",
-                                "Lines that found no room and are not in the audit trail.")
+                                "Audit events dropped because the queue was full.")
                         .add(counts.dropped())
                         .done());
         all.add(
-                Family.counter(
-                                "concord_audit_failures_total",
-                                "How often the disk did not take the audit trail.")
+                Family.counter("concord_audit_failures_total", "Failed writes to the audit trail.")
                         .add(counts.failures())
                         .done());
         gauge(
                 all,
                 "concord_audit_queue_events",
-                "Lines that wait to be written, with the operations that have their place.",
+                "Queued audit events, including slots reserved by running operations.",
                 counts.waiting());
     }
 
@@ -116,12 +117,11 @@ final class MemberMetrics {
         Family members =
                 Family.gauge(
                         "concord_cluster_members",
-                        "How many members the cluster has; told by its leader.");
+                        "Number of cluster members; reported by the leader.");
         Family lag =
                 Family.gauge(
                         "concord_raft_follower_lag_entries",
-                        "How many committed entries a member is known not to have; told by the"
-                                + " leader.",
+                        "Committed entries that a member is known to lack; reported by the leader.",
                         "member");
         if (!vitals.members().isEmpty()) {
             members.add(vitals.members().size());

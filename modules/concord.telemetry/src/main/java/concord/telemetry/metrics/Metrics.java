@@ -68,7 +68,7 @@ final class Metrics implements Observer, OperatorPage {
     private static MetricFamilySamples backupInterval(Settings settings) {
         return Family.gauge(
                         "concord_backup_interval_seconds",
-                        "How often the leader makes a backup by itself; 0 where it makes none.")
+                        "Interval of the leader's scheduled backups; 0 if disabled.")
                 .add(settings.get(Settings.BACKUP_INTERVAL).toSeconds())
                 .done();
     }

@@ -49,8 +49,8 @@ final class MetricsPage implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.log(
                     WARNING,
-                    "Metrics are not shown, because {0}:{1,number,#} cannot be listened on ({2})."
-                            + " Set metrics.port to another port, or metrics.enabled to false.",
+                    "Metrics are not served: cannot listen on {0}:{1,number,#} ({2}). Set"
+                            + " metrics.port to another port, or metrics.enabled to false.",
                     host,
                     port,
                     e.getMessage());

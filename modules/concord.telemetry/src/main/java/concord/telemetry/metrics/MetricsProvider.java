@@ -22,7 +22,7 @@ public final class MetricsProvider implements ObserverProvider {
             Setting.flag(
                     "metrics.enabled",
                     true,
-                    "Whether the member keeps metrics and shows them to Prometheus.");
+                    "Whether the member collects metrics and exposes them to Prometheus.");
 
     /// `metrics.host`: where to listen.
     static final Setting<String> HOST =
@@ -30,9 +30,9 @@ public final class MetricsProvider implements ObserverProvider {
                     "metrics.host",
                     "127.0.0.1",
                     Pattern.compile("[A-Za-z0-9_.:%-]{1,253}"),
-                    "a name or an IP address of this machine; 0.0.0.0 is all of them",
-                    "Where the page /metrics is served when it has a port of its own. It needs no"
-                            + " token.");
+                    "a name or an IP address of this machine, or 0.0.0.0 for all interfaces",
+                    "Listen address of /metrics when it has its own port, where no token is"
+                            + " required.");
 
     /// `metrics.port`: the port to listen on; empty for that of the HTTP server.
     static final Setting<OptionalInt> PORT =
@@ -42,10 +42,10 @@ public final class MetricsProvider implements ObserverProvider {
                     9568,
                     0,
                     65_535,
-                    "The port that the page /metrics is served on; 0 takes any free one, and the"
-                            + " log names it. A member whose port is taken goes on without the page,"
-                            + " and warns. With http the page is on http.port: with its TLS, and"
-                            + " for those with a token where auth.enabled is on.");
+                    "Port of /metrics; 0 picks a free port and logs it. If the port is in use, the"
+                            + " member logs a warning and runs without the endpoint. The value http"
+                            + " serves it on http.port, with that port's TLS and, if auth.enabled"
+                            + " is on, token authentication.");
 
     /// Made by the service loader.
     public MetricsProvider() {}

@@ -164,17 +164,18 @@ final class OperationMetrics implements OperationObserver {
         Family total =
                 Family.counter(
                         "concord_operations_total",
-                        "Operations that have ended, by what was asked and what came of it.",
+                        "Completed operations, by operation and result.",
                         LABELS);
         Family duration =
                 Family.histogram(
                         "concord_operation_duration_seconds",
-                        "How long operations took. Reads of one key are sampled.",
+                        "Operation latency. Single-key reads are sampled.",
                         LABELS);
         Family refused =
                 Family.counter(
                         "concord_auth_failures_total",
-                        "Calls without a valid token, or with one that may not do this.",
+                        "Calls rejected for a missing or invalid token, or for insufficient"
+                                + " permissions.",
                         "reason");
         long unauthorized = 0;
         long forbidden = 0;

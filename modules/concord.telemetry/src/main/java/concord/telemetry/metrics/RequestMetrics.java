@@ -32,14 +32,14 @@ final class RequestMetrics implements RequestObserver {
         Family http =
                 Family.counter(
                         "concord_http_requests_total",
-                        "Requests over HTTP that are answered; no route is one that does not exist.",
+                        "Completed HTTP requests; the route is empty if none matched.",
                         "method",
                         "route",
                         "status");
         Family grpc =
                 Family.counter(
                         "concord_grpc_requests_total",
-                        "Calls over gRPC that have ended; no method is one that does not exist.",
+                        "Completed gRPC calls; the method is empty if it is unknown.",
                         "method",
                         "status");
         answered.forEach((what, count) -> {

@@ -13,7 +13,9 @@ public final class TracingProvider implements ObserverProvider {
     /// `tracing.enabled`: whether there are traces.
     public static final Setting<Boolean> ENABLED =
             Setting.flag(
-                    "tracing.enabled", false, "Whether spans of OpenTelemetry are made and sent.");
+                    "tracing.enabled",
+                    false,
+                    "Whether OpenTelemetry spans are recorded and exported.");
 
     /// `tracing.endpoint`: where spans are sent.
     public static final Setting<String> ENDPOINT =
@@ -21,9 +23,9 @@ public final class TracingProvider implements ObserverProvider {
                     "tracing.endpoint",
                     "http://127.0.0.1:4318/v1/traces",
                     Pattern.compile("https?://[^\\s/]+(/\\S*)?"),
-                    "a URL of http or https",
-                    "Where spans are sent, as OTLP over HTTP in protobuf. Without it,"
-                            + " OTEL_EXPORTER_OTLP_ENDPOINT counts.");
+                    "an http or https URL",
+                    "Endpoint that spans are exported to, as OTLP/HTTP with protobuf. If unset,"
+                            + " OTEL_EXPORTER_OTLP_ENDPOINT applies.");
 
     /// `tracing.sampling`: which part of what belongs to no trace yet begins one.
     public static final Setting<String> SAMPLING =
@@ -32,8 +34,8 @@ public final class TracingProvider implements ObserverProvider {
                     "0.01",
                     Pattern.compile("0(\\.\\d{1,9})?|1(\\.0{1,9})?"),
                     "a number from 0 to 1, such as 0.01",
-                    "Which part of the requests that belong to no trace begins one; those that"
-                            + " belong to one are recorded when it is.");
+                    "Sampling ratio for requests without a parent trace. Other requests follow"
+                            + " their parent's sampling decision.");
 
     /// `tracing.service-name`: what the member is called in traces.
     public static final Setting<String> SERVICE_NAME =
@@ -46,7 +48,7 @@ public final class TracingProvider implements ObserverProvider {
 
     /// `tracing.keys`: whether spans name keys.
     public static final Setting<Boolean> KEYS =
-            Setting.flag("tracing.keys", false, "Whether spans name the keys of operations.");
+            Setting.flag("tracing.keys", false, "Whether spans include the keys of operations.");
 
     /// Made by the service loader.
     public TracingProvider() {}

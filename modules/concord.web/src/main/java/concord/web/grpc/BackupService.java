@@ -84,7 +84,7 @@ final class BackupService {
                                 .build());
             }
         } catch (IOException e) {
-            throw new ConcordException.Unavailable("the backup cannot be read: " + e, e);
+            throw new ConcordException.Unavailable("cannot read the backup: " + e, e);
         }
     }
 
@@ -129,8 +129,7 @@ final class BackupService {
     }
 
     private static ConcordException missing() {
-        return new ConcordException.InvalidRequest(
-                "the request has neither a name nor a piece nor an end");
+        return new ConcordException.InvalidRequest("the request is empty; set name, piece or end");
     }
 
     /// The upload of a call, which is broken off when the call ends before it does.
@@ -153,7 +152,7 @@ final class BackupService {
         Backups backups = backups(call);
         if (request.hasKeepCount() != request.hasKeepDays()) {
             throw new ConcordException.InvalidRequest(
-                    "give keep_count and keep_days, or neither of them");
+                    "specify both keep_count and keep_days, or neither");
         }
         List<Backup> deleted =
                 request.hasKeepCount()

@@ -86,7 +86,7 @@ final class ReflectionService {
                             error(Status.Code.NOT_FOUND, "there are no extensions"));
             case MESSAGEREQUEST_NOT_SET ->
                     response.setErrorResponse(
-                            error(Status.Code.INVALID_ARGUMENT, "the request asks for nothing"));
+                            error(Status.Code.INVALID_ARGUMENT, "the request is empty"));
         }
         answers.accept(response.build());
     }

@@ -67,7 +67,7 @@ final class Upload<R> implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ConcordException.Unavailable("interrupted while a backup came in", e);
+            throw new ConcordException.Unavailable("interrupted while receiving a backup", e);
         }
     }
 
@@ -121,7 +121,7 @@ final class Upload<R> implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            throw new InterruptedIOException("the client has gone");
+            throw new InterruptedIOException("the client disconnected");
         }
     }
 }

@@ -51,10 +51,10 @@ final class WatchService {
         try {
             if (open.incrementAndGet() > openMax) {
                 throw new ConcordException.Overloaded(
-                        "there are "
+                        "too many watches: "
                                 + openMax
-                                + " watches, as many as a quarter of the heap can hold: close some,"
-                                + " ask another member, or give it more memory");
+                                + " are open, the limit for a quarter of the heap; close some, use"
+                                + " another member, or increase the heap");
             }
             follow(call, request, answers);
         } finally {
@@ -112,8 +112,8 @@ final class WatchService {
                     concord.proto.Changes.type(type)
                             .orElseThrow(() ->
                                     new ConcordException.InvalidRequest(
-                                            "types has one that is not known; there are put, delete"
-                                                    + " and expire")));
+                                            "types contains an unknown type; use put, delete or"
+                                                    + " expire")));
         }
         return types;
     }

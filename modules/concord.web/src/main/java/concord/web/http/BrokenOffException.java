@@ -8,6 +8,6 @@ final class BrokenOffException extends CloseConnectionException {
     private static final long serialVersionUID = 1L;
 
     BrokenOffException(Exception cause) {
-        super("the answer broke off", cause);
+        super("the response was aborted", cause);
     }
 }

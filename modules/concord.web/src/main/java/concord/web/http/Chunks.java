@@ -62,7 +62,7 @@ final class Chunks extends RelayedReader {
     private String line() {
         int found = reader.findOrNewLine(NEVER_THERE, LINE_MAX_BYTES);
         if (found >= 0) {
-            throw new IncorrectNewLineException("a line of the body does not end");
+            throw new IncorrectNewLineException("unterminated line in a chunked body");
         }
         int length = -found - 1;
         String line = length == 0 ? "" : reader.readAsciiString(length);

@@ -105,9 +105,9 @@ public final class Crowd {
     }
 
     static String refusal(int max) {
-        return "there are "
+        return "too many connections: "
                 + max
-                + " connections, as many as http.connections-max and the heap allow: close some, ask"
-                + " another member, or try again after a pause";
+                + " are open, the most that http.connections-max and the heap allow; close some,"
+                + " use another member, or try again later";
     }
 }

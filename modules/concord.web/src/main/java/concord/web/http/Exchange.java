@@ -62,7 +62,8 @@ public final class Exchange {
 
     /// What the caller may use: all that a route behind a door does, it does with this.
     public Access access() {
-        return access.orElseThrow(() -> new IllegalStateException("the route has no door"));
+        return access.orElseThrow(
+                () -> new IllegalStateException("the route has no authenticator"));
     }
 
     /// The key that the path names: everything the route's parameter took, percent-decoded once.
@@ -153,7 +154,7 @@ public final class Exchange {
         try (var _ = RequestTimeouts.body(bodyTimeout)) {
             byte[] body = read(request.content().inputStream(), (int) announced, limitBytes);
             if (body.length < announced) {
-                throw new CloseConnectionException("the body ended before its announced length");
+                throw new CloseConnectionException("the body is shorter than its Content-Length");
             }
             return body;
         } catch (NumberFormatException | DataReader.IncorrectNewLineException e) {
@@ -243,7 +244,7 @@ public final class Exchange {
     private static RequestException brokenChunk(RuntimeException cause) {
         return RequestException.builder()
                 .type(DirectHandler.EventType.BAD_REQUEST)
-                .message("a chunk of the body has no valid length or end")
+                .message("a chunk of the body has an invalid length or terminator")
                 .cause(cause)
                 .build();
     }

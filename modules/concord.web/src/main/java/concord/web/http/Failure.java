@@ -33,8 +33,8 @@ public record Failure(Status status, String code, String message, List<Header> h
             HeaderValues.create(HeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"concord\"");
 
     private static final String NO_DETAILS =
-            "internal error; the server's log has the details under the X-Request-Id of this"
-                    + " answer";
+            "internal error; for details, search the server log for the X-Request-Id of this"
+                    + " response";
 
     /// The failure that the store reported.
     static Failure of(ConcordException e) {
@@ -62,7 +62,7 @@ public record Failure(Status status, String code, String message, List<Header> h
         return new Failure(
                 Status.METHOD_NOT_ALLOWED_405,
                 "METHOD_NOT_ALLOWED",
-                method + " is not possible here; allowed: " + list,
+                method + " is not allowed here; allowed: " + list,
                 List.of(HeaderValues.create(HeaderNames.ALLOW, list)));
     }
 
@@ -81,7 +81,7 @@ public record Failure(Status status, String code, String message, List<Header> h
     /// @param allowed what it has to be, for the message
     public static Failure unsupportedMediaType(String type, String allowed) {
         return unsupportedMediaType(
-                (type.isEmpty() ? "there is no Content-Type" : "Content-Type is '" + type + "'")
+                (type.isEmpty() ? "Content-Type is missing" : "Content-Type is '" + type + "'")
                         + "; it must be "
                         + allowed);
     }
@@ -95,7 +95,7 @@ public record Failure(Status status, String code, String message, List<Header> h
     /// A body that is compressed.
     static Failure encoded() {
         return unsupportedMediaType(
-                "the body has a Content-Encoding, and none is taken here: send it uncompressed");
+                "Content-Encoding is not supported here; send the body uncompressed");
     }
 
     /// A request of which something before the body is too long.
@@ -108,9 +108,9 @@ public record Failure(Status status, String code, String message, List<Header> h
         return new Failure(
                 status(ErrorCode.VALUE_TOO_LARGE),
                 ErrorCode.VALUE_TOO_LARGE.name(),
-                "the body has more than "
+                "the body exceeds the limit of "
                         + limitBytes
-                        + " bytes, the most allowed here; it follows from limits.value-max-bytes",
+                        + " bytes (derived from limits.value-max-bytes)",
                 List.of());
     }
 

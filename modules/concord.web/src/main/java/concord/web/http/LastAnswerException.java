@@ -8,6 +8,6 @@ final class LastAnswerException extends CloseConnectionException {
     private static final long serialVersionUID = 1L;
 
     LastAnswerException() {
-        super("one side wants the connection closed");
+        super("the client or server asked to close the connection");
     }
 }

@@ -10,7 +10,7 @@ final class LiveAnswerException extends CloseConnectionException {
     private final transient Remainder rest;
 
     LiveAnswerException(Remainder rest) {
-        super("the answer goes on without its request");
+        super("the response continues as a detached stream");
         this.rest = rest;
     }
 

@@ -34,11 +34,10 @@ public final class MemoryBudget {
         if (others > 0 && others + own + bytes > maxBytes) {
             heldBytes.addAndGet(-bytes);
             throw new ConcordException.Overloaded(
-                    "requests of "
+                    "requests in flight have reached the limit of "
                             + maxBytes
-                            + " bytes are being received or answered, as many as may at once"
-                            + " (limits.requests-max-bytes). Nothing was written: try again after"
-                            + " a pause");
+                            + " bytes (limits.requests-max-bytes). Nothing was written: try again"
+                            + " later");
         }
     }
 

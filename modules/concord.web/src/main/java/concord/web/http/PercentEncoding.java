@@ -63,7 +63,7 @@ final class PercentEncoding {
                             + raw.substring(at, Math.min(at + 3, raw.length()))
                             + "' at position "
                             + at
-                            + " is not percent-encoding; write a '%' as %25");
+                            + " is not valid percent-encoding; write a '%' as %25");
         }
         return high << 4 | low;
     }

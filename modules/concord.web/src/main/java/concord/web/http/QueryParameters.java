@@ -87,7 +87,7 @@ public final class QueryParameters {
                             + String.join("', '", unknown)
                             + "'; "
                             + (known.isEmpty()
-                                    ? "none is allowed here"
+                                    ? "this route takes no parameters"
                                     : "allowed here: " + String.join(", ", new TreeSet<>(known))));
         }
     }

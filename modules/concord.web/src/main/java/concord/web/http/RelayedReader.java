@@ -15,7 +15,7 @@ abstract class RelayedReader extends DataReader {
     @SuppressWarnings("removal") // there is no other way to make a reader of one's own
     RelayedReader(DataReader reader) {
         super(() -> {
-            throw new IllegalStateException("it reads nothing by itself");
+            throw new IllegalStateException("this reader only delegates");
         });
         this.reader = reader;
     }

@@ -134,7 +134,7 @@ public final class Routes {
         } catch (CloseConnectionException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new CloseConnectionException("the rest of the body did not come", e);
+            throw new CloseConnectionException("the rest of the body was not received", e);
         }
     }
 
@@ -206,7 +206,7 @@ public final class Routes {
         }
         if (answer.isLast()) {
             throw unread
-                    ? new CloseConnectionException("answered before the body was read")
+                    ? new CloseConnectionException("responded before the body was read")
                     : new LastAnswerException();
         }
         return answer;
@@ -248,8 +248,7 @@ public final class Routes {
             return Failure.of(e).answer();
         } catch (DataReader.InsufficientDataAvailableException e) {
             sight.status = Status.BAD_REQUEST_400; // nobody is there to read one
-            throw new CloseConnectionException(
-                    "the client has gone in the middle of its request", e);
+            throw new CloseConnectionException("the client disconnected during the request", e);
         } catch (CloseConnectionException e) {
             sight.status = Status.BAD_REQUEST_400;
             throw e; // Helidon's own
@@ -288,7 +287,7 @@ public final class Routes {
             return refusal(
                     UNKNOWN,
                     new ConcordException.InvalidRequest(
-                            "the request target has a '#'; write it as %23 in a key"));
+                            "the request target contains '#'; encode it as %23 in a key"));
         }
         String path = path(prologue);
         for (Route route : routes) {
@@ -351,7 +350,7 @@ public final class Routes {
         routes.stream().filter(fits).forEach(route -> allowed.addAll(route.methods()));
         return allowed.isEmpty()
                 ? Failure.notFound(
-                        "there is nothing at " + path + "; the API is under " + Route.PREFIX)
+                        "no route matches " + path + "; the API is under " + Route.PREFIX)
                 : Failure.methodNotAllowed(method.text(), allowed);
     }
 
@@ -369,6 +368,6 @@ public final class Routes {
     private void logBug(String method, Throwable e) {
         // Without the path: it may hold a key, and keys are the users' business.
         String what = method + ", request " + CurrentRequest.get().id();
-        log.log(ERROR, "A " + what + ", failed by a bug.", e);
+        log.log(ERROR, "Internal error in " + what + ".", e);
     }
 }

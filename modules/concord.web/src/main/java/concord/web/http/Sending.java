@@ -92,7 +92,7 @@ final class Sending {
             out.flush();
         } catch (IOException | RuntimeException e) {
             write(body.source(), _ -> {}, OutputStream::nullOutputStream, () -> {});
-            throw new CloseConnectionException("the client has gone before the answer began", e);
+            throw new CloseConnectionException("the client disconnected before the response", e);
         }
         throw new LiveAnswerException(new Remainder(body, isLast));
     }
@@ -134,7 +134,7 @@ final class Sending {
         } catch (IOException
                 | UncheckedIOException
                 | DataReader.InsufficientDataAvailableException e) {
-            throw new CloseConnectionException("the client has gone before the answer's end", e);
+            throw new CloseConnectionException("the client disconnected during the response", e);
         } catch (CloseConnectionException e) {
             throw e;
         } catch (Exception e) {

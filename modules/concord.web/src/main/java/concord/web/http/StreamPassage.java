@@ -46,6 +46,6 @@ final class StreamPassage implements RequestTimeouts.Passage {
             }
         }
         var _ = Thread.interrupted(); // it was meant for the passage, which is over
-        throw new CloseConnectionException("the body was not through in time");
+        throw new CloseConnectionException("the body transfer timed out");
     }
 }

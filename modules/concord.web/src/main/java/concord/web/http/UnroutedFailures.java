@@ -18,7 +18,7 @@ public final class UnroutedFailures implements DirectHandler {
     /// The most bytes of all headers together.
     public static final int HEADERS_MAX_BYTES = 16 << 10;
 
-    private static final String NOT_HTTP = "the request is not HTTP/1.1 as it should be";
+    private static final String NOT_HTTP = "malformed HTTP/1.1 request";
 
     /// How Helidon's messages begin for which it has no status.
     private static final String HEADERS_TOO_LONG = "Header size exceeded";
@@ -73,10 +73,10 @@ public final class UnroutedFailures implements DirectHandler {
         if (status.code() == Status.REQUEST_URI_TOO_LONG_414.code()) {
             return Failure.tooLong(
                     Status.REQUEST_URI_TOO_LONG_414,
-                    "the request line has more than "
+                    "the request line exceeds the limit of "
                             + REQUEST_LINE_MAX_BYTES
-                            + " bytes, the most allowed; what is longer fits into a body, such as"
-                            + " that of POST /query or POST /kv/bulk/get");
+                            + " bytes; send long input in a body, such as with POST /query or POST"
+                            + " /kv/bulk/get");
         }
         if (status.code() == Status.INTERNAL_SERVER_ERROR_500.code()) {
             return Failure.internal();
@@ -84,10 +84,10 @@ public final class UnroutedFailures implements DirectHandler {
         if (message != null && message.startsWith(HEADERS_TOO_LONG)) {
             return Failure.tooLong(
                     HEADERS_TOO_LARGE,
-                    "the headers have more than "
+                    "the headers exceed the limit of "
                             + HEADERS_MAX_BYTES
-                            + " bytes together, the most allowed; leave out what is not for this"
-                            + " server, such as cookies");
+                            + " bytes in total; omit those this server does not need, such as"
+                            + " cookies");
         }
         if (message != null && message.startsWith(ENCODED)) {
             return Failure.encoded();

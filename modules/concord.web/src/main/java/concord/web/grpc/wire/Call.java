@@ -167,7 +167,7 @@ public final class Call {
     private static Refusal late() {
         return Refusal.of(
                 ErrorCode.TIMEOUT,
-                "the deadline of the call has passed; a write may or may not have taken effect");
+                "the deadline was exceeded; a write may or may not have taken effect");
     }
 
     /// Ends the call from outside.
@@ -192,7 +192,7 @@ public final class Call {
     }
 
     static Refusal cancelled() {
-        return Refusal.of(Status.Code.CANCELLED, "the client has cancelled the call");
+        return Refusal.of(Status.Code.CANCELLED, "the client cancelled the call");
     }
 
     /// Ends a wait: there is room to send, or the call has ended.

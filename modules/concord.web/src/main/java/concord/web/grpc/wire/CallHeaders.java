@@ -45,9 +45,7 @@ final class CallHeaders {
         if (!encoding.equals("identity") && !encoding.equals(GZIP)) {
             throw Refusal.of(
                             Status.Code.UNIMPLEMENTED,
-                            "grpc-encoding is '"
-                                    + encoding
-                                    + "'; send messages in gzip, or without compression")
+                            "grpc-encoding is '" + encoding + "'; use gzip or no compression")
                     .with("grpc-accept-encoding", "identity,gzip")
                     .exception();
         }

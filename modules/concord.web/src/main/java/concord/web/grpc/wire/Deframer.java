@@ -87,7 +87,7 @@ final class Deframer {
         if (prefix[0] != 0 && !(prefix[0] == COMPRESSED && isGzip)) {
             throw Refusal.of(
                             Status.Code.INTERNAL,
-                            "a message is compressed, and no grpc-encoding says how")
+                            "a message is compressed, but grpc-encoding is not set")
                     .exception();
         }
         long announced =
@@ -108,7 +108,7 @@ final class Deframer {
                                 + bytes
                                 + " bytes; at most "
                                 + maxBytes
-                                + " are allowed, which follows from limits.value-max-bytes")
+                                + " are allowed (derived from limits.value-max-bytes)")
                 .exception();
     }
 

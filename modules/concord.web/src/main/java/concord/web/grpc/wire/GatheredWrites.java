@@ -66,7 +66,7 @@ final class GatheredWrites implements WholeWriter {
         } catch (RuntimeException e) {
             why = e;
         } catch (InterruptedException e) {
-            why = new UncheckedIOException(new IOException("the connection was ended", e));
+            why = new UncheckedIOException(new IOException("the connection was aborted", e));
         } finally {
             ended(why);
         }
@@ -137,7 +137,7 @@ final class GatheredWrites implements WholeWriter {
                     new IOException("an earlier write to the connection failed", failure));
         }
         if (ended || closing) {
-            throw new UncheckedIOException(new IOException("the connection has ended"));
+            throw new UncheckedIOException(new IOException("the connection is closed"));
         }
     }
 

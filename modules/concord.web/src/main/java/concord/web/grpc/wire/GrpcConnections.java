@@ -146,7 +146,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         }
         Connection connection = connections.get(context);
         if (connection == null) {
-            throw new CloseConnectionException("the connection has ended");
+            throw new CloseConnectionException("the connection is closed");
         }
         String id = RequestId.of(headers.httpHeaders());
         var outgoing =
@@ -210,9 +210,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 if (method == null) {
                     throw Refusal.of(
                                     Status.Code.UNIMPLEMENTED,
-                                    "there is no method "
+                                    "unknown method "
                                             + headers.path()
-                                            + "; reflection lists all")
+                                            + "; use server reflection to list the methods")
                             .exception();
                 }
                 CallHeaders.check(headers.httpHeaders());

@@ -98,9 +98,9 @@ final class GrpcStream implements LiveStream {
         call.end(
                 Refusal.of(
                         ErrorCode.TIMEOUT,
-                        "a message did not come whole within "
+                        "a message was not fully received within "
                                 + messageTimeout.toSeconds()
-                                + " seconds; nothing of it was done"));
+                                + " seconds and was not processed"));
         finishUnlessRunning();
     }
 
@@ -141,7 +141,7 @@ final class GrpcStream implements LiveStream {
             call.end(
                     Refusal.of(
                             ErrorCode.CLUSTER_UNAVAILABLE,
-                            "the server stops; go on with another member"));
+                            "the server is shutting down; use another member"));
             // This client may take nothing, and whoever stops the server waits for no client.
             Thread.startVirtualThread(this::finishUnlessRunning);
         }
@@ -225,11 +225,11 @@ final class GrpcStream implements LiveStream {
     private void logBug(RuntimeException e) {
         LOG.log(
                 ERROR,
-                "A call of "
+                "Internal error in "
                         + method.descriptor().getFullMethodName()
                         + ", request "
                         + call.request().id()
-                        + ", failed by a bug.",
+                        + ".",
                 e);
     }
 

@@ -42,7 +42,7 @@ final class Gzip {
         } catch (IOException e) {
             throw Refusal.of(
                             ErrorCode.INVALID_REQUEST,
-                            "a message is compressed, and is no gzip: " + e.getMessage())
+                            "a compressed message is not valid gzip: " + e.getMessage())
                     .exception();
         }
     }

@@ -101,7 +101,7 @@ final class HeaderBlocks {
             int first = block[at] & 0xFF;
             if (first >= RESIZED && first < REMEMBERED) {
                 if (begun) {
-                    throw broken("the table is resized behind a field");
+                    throw broken("dynamic table size update after a header field");
                 }
                 resize(integer(5));
                 continue;
@@ -147,7 +147,7 @@ final class HeaderBlocks {
         int age = index - STATIC_NAMES.size() - 1;
         Field field = age >= 0 && age < count ? table[(newest + age) % FIELDS_MAX] : null;
         if (field == null) {
-            throw broken("there is no field " + index);
+            throw broken("invalid table index " + index);
         }
         return field;
     }
@@ -165,7 +165,7 @@ final class HeaderBlocks {
 
     private void resize(int bytes) {
         if (bytes > TABLE_MAX_BYTES) {
-            throw broken("the table is to have more than " + TABLE_MAX_BYTES + " bytes");
+            throw broken("dynamic table size exceeds " + TABLE_MAX_BYTES + " bytes");
         }
         tableMaxBytes = bytes;
         shrink(bytes);
@@ -187,7 +187,7 @@ final class HeaderBlocks {
         boolean coded = at < block.length && block[at] < 0;
         int length = integer(7);
         if (length > block.length - at) {
-            throw broken("a text is longer than its block");
+            throw broken("string literal exceeds the block");
         }
         int from = at;
         at += length;
@@ -212,7 +212,7 @@ final class HeaderBlocks {
                 return (int) value;
             }
         }
-        throw broken("a number does not end");
+        throw broken("unterminated integer");
     }
 
     private static Http2Exception broken(String why) {

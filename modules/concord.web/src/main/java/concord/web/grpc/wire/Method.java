@@ -66,7 +66,7 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
         var requests = (MethodDescriptor.PrototypeMarshaller<Q>) descriptor.getRequestMarshaller();
         Q prototype = requests.getMessagePrototype();
         if (prototype == null) {
-            throw new IllegalArgumentException(descriptor + " has no messages of protobuf");
+            throw new IllegalArgumentException(descriptor + " does not use protobuf messages");
         }
         return (Parser<Q>) prototype.getParserForType();
     }
@@ -87,7 +87,7 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
         } catch (InvalidProtocolBufferException e) {
             throw Refusal.of(
                             ErrorCode.INVALID_REQUEST,
-                            "the request is no message of "
+                            "malformed request message for "
                                     + descriptor.getFullMethodName()
                                     + ": "
                                     + e.getMessage())

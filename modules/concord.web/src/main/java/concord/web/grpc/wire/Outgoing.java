@@ -68,8 +68,8 @@ final class Outgoing {
                     && System.nanoTime() - since > PATIENCE_NANOS) {
                 throw Refusal.of(
                                 ErrorCode.TIMEOUT,
-                                "the client has read nothing for a minute; begin again behind the"
-                                        + " last message, and read faster or ask for less")
+                                "the client has read nothing for a minute; resume after the last"
+                                        + " message, and read faster or request less")
                         .exception();
             }
             if (sent == 0) {

@@ -125,12 +125,12 @@ final class ReceivedFrames {
         }
         if (!isHeaders()) {
             if (unfinished != 0) {
-                throw new Http2Exception(Http2ErrorCode.PROTOCOL, "headers are broken off");
+                throw new Http2Exception(Http2ErrorCode.PROTOCOL, "header block is interrupted");
             }
             return true;
         }
         if (block.size() + Frame.length(bytes, at) > PATIENCE * headersMaxBytes) {
-            throw new Http2Exception(Http2ErrorCode.ENHANCE_YOUR_CALM, "headers have no end");
+            throw new Http2Exception(Http2ErrorCode.ENHANCE_YOUR_CALM, "header block is too large");
         }
         return Frame.end(bytes, at) <= bytes.length;
     }
@@ -160,7 +160,8 @@ final class ReceivedFrames {
                 from += PRIORITY_BYTES;
             }
             if (from + padding > end) {
-                throw new Http2Exception(Http2ErrorCode.PROTOCOL, "headers are all padding");
+                throw new Http2Exception(
+                        Http2ErrorCode.PROTOCOL, "padding exceeds the HEADERS payload");
             }
             block.write(bytes, from, end - padding - from);
         } else {

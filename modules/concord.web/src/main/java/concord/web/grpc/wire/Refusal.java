@@ -28,9 +28,9 @@ public record Refusal(Status.Code status, String message, Map<String, String> tr
     static final String REQUEST_ID = RequestId.HEADER.lowerCase();
 
     private static final String NO_DETAILS =
-            "internal error; the server's log has the details under the "
+            "internal error; for details, search the server log for the "
                     + REQUEST_ID
-                    + " of this answer";
+                    + " of this response";
 
     /// Keeps a copy of the trailers, and tells no secret that stands in what the message repeats.
     public Refusal {
