@@ -37,7 +37,7 @@ public final class ConfigurationPage {
 
     private static String table() {
         StringBuilder table = new StringBuilder();
-        table.append("\n| setting, variable, option | default | allowed | what it is |\n");
+        table.append("\n| Setting, variable, option | Default | Allowed | Meaning |\n");
         table.append("|---|---|---|---|\n");
         for (Setting<?> setting : Settings.known()) {
             table.append(

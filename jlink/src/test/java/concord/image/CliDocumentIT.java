@@ -5,19 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.testkit.ShellExample;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs what `docs/cli.md` shows, with the image. How wide a column is depends on the port of the
-/// server, so blanks are not counted.
+/// Runs the manual's command-line examples with the image. Column widths depend on the server's
+/// port, so repeated spaces are ignored.
 class CliDocumentIT {
 
     @TempDir Path directory;
 
-    @Test
-    void shows_what_the_image_does() throws Exception {
-        List<ShellExample> examples = ShellExample.of(Image.ROOT.resolve("docs/cli.md"));
-        assertTrue(examples.size() > 15, examples::toString);
+    @ParameterizedTest
+    @CsvSource({"cli.md, 16", "from-etcd.md, 3"})
+    void shows_what_the_image_does(String page, int leastExamples) throws Exception {
+        List<ShellExample> examples = ShellExample.of(Image.ROOT.resolve("docs/" + page));
+        assertTrue(examples.size() >= leastExamples, examples::toString);
         try (Server server = Image.start(directory)) {
             String address = server.address().toString();
             String before =

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Does what README.md shows as the first five minutes, with the image. Only ports and directories
-/// are others.
+/// Runs the examples in README.md with the image, on free ports and in a temporary directory.
 class ReadmeIT {
 
     private static final String START = "./concord start ";
@@ -32,16 +31,21 @@ class ReadmeIT {
 
     @BeforeEach
     void read() throws IOException {
+        alone = section("Run it");
+        cluster = section("Run three members");
+        inside = section("Embed it");
+        Files.createSymbolicLink(directory.resolve("concord"), Image.CONCORD);
+    }
+
+    private static String section(String heading) throws IOException {
         String all = Files.readString(Image.ROOT.resolve("README.md"));
-        Matcher section =
-                Pattern.compile(
-                                "## First five minutes\n(.*)\nThree of them(.*)\nInside an(.*)\n## More",
-                                Pattern.DOTALL)
-                        .matcher(all);
-        assertTrue(section.find(), "README.md has no such parts");
-        alone = section.group(1);
-        cluster = block("sh", section.group(2));
-        inside = block("java", section.group(3));
+        Matcher section = Pattern.compile("(?s)## " + heading + "\n(.*?)\n## ").matcher(all);
+        assertTrue(section.find(), "README.md has no section " + heading);
+        return section.group(1);
+    }
+
+    private List<ShellExample> examples(String section) throws IOException {
+        return ShellExample.of(Files.writeString(directory.resolve("page.md"), section));
     }
 
     private static String block(String language, String text) {
@@ -54,8 +58,7 @@ class ReadmeIT {
     @Test
     void a_member_alone() throws Exception {
         assertTrue(alone.contains("`./concord start`"), alone);
-        List<ShellExample> examples =
-                ShellExample.of(Files.writeString(directory.resolve("page.md"), alone));
+        List<ShellExample> examples = examples(alone);
         assertEquals(3, examples.size(), examples::toString);
         try (Server server = Image.start(directory)) {
             for (ShellExample example : examples) {
@@ -72,21 +75,23 @@ class ReadmeIT {
 
     private String run(ShellExample example, Server server) throws Exception {
         String here = "localhost:" + server.address().getPort();
-        return ShellExample.run(example.command().replace("localhost:4000", here), directory);
+        String environment = "export CONCORD_TIMEOUT=1m CONCORD_ENDPOINT=http://" + here + "; ";
+        return ShellExample.run(
+                environment + example.command().replaceAll("localhost:400\\d", here), directory);
     }
 
     @Test
-    void three_members_go_on_when_one_is_killed() {
+    void three_members_go_on_when_one_is_killed() throws Exception {
         List<Integer> ports = FreePorts.find(3);
         List<String> lines = new ArrayList<>();
-        for (String line : cluster.lines().toList()) {
+        for (String line : block("shell", cluster).lines().toList()) {
             String here = line.replaceAll("--http-port \\d+", "--http-port 0");
             for (int i = 0; i < ports.size(); i++) {
                 here = here.replaceAll("\\b" + (7001 + i) + "\\b", Integer.toString(ports.get(i)));
             }
             lines.add(here);
         }
-        String members = lines.removeFirst().substring("members=".length());
+        String members = lines.removeFirst().substring("cluster=".length()).replace("\"", "");
         List<Server> servers = new ArrayList<>();
         try {
             for (String line : lines) {
@@ -94,13 +99,15 @@ class ReadmeIT {
                 String arguments = line.substring("./concord ".length());
                 servers.add(
                         Image.concord(
-                                directory, arguments.replace("$members", members).split(" ")));
+                                directory, arguments.replace("$cluster &", members).split(" ")));
             }
             assertEquals(3, servers.size());
             servers.forEach(Server::banner);
             put(servers.getLast(), "before");
+            writeAndRead(servers.get(1), servers.get(2));
             servers.removeFirst().close(); // kill -9
             put(servers.getLast(), "after");
+            writeAndRead(servers.getFirst(), servers.getLast());
             for (Server server : servers) {
                 try (HttpApi api = new HttpApi(server.address())) {
                     assertTrue(api.get("before").body().contains("true"));
@@ -112,6 +119,13 @@ class ReadmeIT {
         }
     }
 
+    private void writeAndRead(Server writer, Server reader) throws Exception {
+        List<ShellExample> examples = examples(cluster);
+        assertEquals(2, examples.size(), examples::toString);
+        examples.getFirst().assertPrinted(run(examples.getFirst(), writer));
+        examples.getLast().assertPrinted(run(examples.getLast(), reader));
+    }
+
     private static void put(Server server, String key) {
         try (HttpApi api = new HttpApi(server.address())) {
             Await.until(key, () -> api.put(key, "true").status() == 200);
@@ -120,22 +134,8 @@ class ReadmeIT {
 
     @Test
     void inside_an_application() throws Exception {
-        String print = "System.out.println(greeting);\n}";
         String program =
-                """
-                import concord.core.*;
-                import java.nio.file.Path;
-
-                public class Program {
-                    public static void main(String[] arguments) {
-                %s
-                    }
-                }
-                """
-                        .formatted(
-                                inside.strip()
-                                        .replace("Path.of(\"data\")", "Path.of(arguments[0])")
-                                        .replaceAll("\\}$", Matcher.quoteReplacement(print)));
+                block("java", inside).replace("app-data", directory.resolve("data").toString());
         List<String> printed =
                 JavaExample.run(
                         program,
@@ -146,8 +146,7 @@ class ReadmeIT {
                                 "--module-path",
                                 Image.ROOT.resolve("jlink/target/modules").toString(),
                                 "--add-modules",
-                                "concord.core,concord.raft"),
-                        directory.resolve("data").toString());
+                                "concord.core,concord.raft"));
         assertTrue(printed.contains("hello"), printed::toString);
     }
 }

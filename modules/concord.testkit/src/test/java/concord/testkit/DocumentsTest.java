@@ -23,6 +23,7 @@ class DocumentsTest {
                 "transactions",
                 "queries",
                 "watch",
+                "recipes",
                 "backup"
             })
     void theExamplesOfAPageDoWhatItSays(String page, @TempDir Path directory)

@@ -1,12 +1,3 @@
-# Closing never ends when the state machine fails meanwhile
-
-Apache Ratis 3.3.0, `ratis-server`: `StateMachineUpdater`.
-
-`RaftServer.close()` waits for the thread that applies entries. When an entry throws while it waits, that thread sets its state to
-`EXCEPTION` and closes the server, which is being closed already, so nothing happens. Its loop ends only with the state `STOP`,
-which nobody sets any more: it goes round at full speed, and `close()` never returns.
-
-```java
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.*;
@@ -48,11 +39,3 @@ public final class EndlessClose {
     System.exit(0);
   }
 }
-```
-
-It prints `closed within 20 s: false`, and one core is busy.
-
-**The mend**: the loop ends with `EXCEPTION` too, and stops the state machine.
-
-Until then Concord lets no entry throw, and applies nothing behind one that has failed: `concord.raft.LogMachine.applyTransaction`,
-tested by `CloseWithBacklogTest`.

@@ -1,12 +1,3 @@
-# The clean-up deletes the sum of a snapshot that is being written
-
-Apache Ratis 3.3.0, `ratis-server`.
-
-After each `takeSnapshot()` the updater calls `SimpleStateMachineStorage.cleanupOldSnapshots`, which deletes every `.md5` whose snapshot
-does not exist. A state machine that writes snapshots on a thread of its own, and the sum before it renames the snapshot, may be between
-the two. The snapshot is then without a sum, and the next start prefers an older one that has one, behind which the log was cut.
-
-```java
 import java.nio.file.*;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.*;
@@ -31,8 +22,3 @@ public final class DeletedSum {
     System.out.println(Files.exists(Path.of(file + ".md5"))); // false
   }
 }
-```
-
-**The mend**: delete a sum only together with its snapshot, or when it is older than the newest snapshot.
-
-Until then Concord deletes old snapshots itself: `concord.raft.SnapshotFiles`, tested by `SnapshotFilesTest`.

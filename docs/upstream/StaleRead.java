@@ -1,14 +1,3 @@
-# A linearizable read of a deposed leader is stale
-
-Apache Ratis 3.3.0, `ratis-server`: `ReadIndexHeartbeats.addAppendEntriesListener`.
-
-With `raft.server.read.option=LINEARIZABLE` a leader asks a majority whether it still leads, but not when its commit index is the
-one that was confirmed for an earlier read. A leader that was deposed and does not know it yet then answers with what it has,
-though the next one has acknowledged other writes.
-
-The program cuts n1 off with `CodeInjectionForTesting`. n1 steps down late, as a process does that does not get to run.
-
-```java
 import java.nio.file.Files;
 import java.util.*;
 import java.util.concurrent.*;
@@ -97,16 +86,3 @@ public final class StaleRead {
     Runtime.getRuntime().halt(0);
   }
 }
-```
-
-It prints
-
-    n1 reads old
-    n2 has written new
-    n1 reads old
-
-**The mend**: each read waits for a round of heartbeats that began after it. Reads that come while a round is under way can share
-the next.
-
-Until then Concord has a read barrier of its own: `concord.raft.ReadBarrier`, tested by `StaleReadTest`. `RatisOwnReadTest` fails
-when Ratis has mended this.

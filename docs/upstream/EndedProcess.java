@@ -1,11 +1,3 @@
-# A port that is taken ends the process
-
-Apache Ratis 3.3.0, `ratis-grpc`: `GrpcServicesImpl.startImpl`.
-
-When the gRPC server cannot listen, `ExitUtils.terminate` ends the JVM. An application with a Ratis server inside cannot choose
-another port, say what is wrong, or close what else it has open.
-
-```java
 import java.net.*;
 import java.nio.file.Files;
 import java.util.List;
@@ -32,11 +24,3 @@ public final class EndedProcess {
     }
   }
 }
-```
-
-It prints nothing and ends with exit code 1.
-
-**The mend**: let the `IOException` through; `RaftServer.start` declares it.
-
-Until then Concord calls `ExitUtils.disableSystemExit()`, which makes an exception of it: `concord.raft.net.GrpcTransport`, tested
-by `GrpcTransportTest`.

@@ -1,13 +1,3 @@
-# An entry that is too large deposes the leader
-
-Apache Ratis 3.3.0, `ratis-server`: `RaftLogBase.appendImpl`.
-
-A request whose entry is larger than `raft.server.log.appender.buffer.byte-limit` (4 MB) is refused with a
-`StateMachineException`, though no state machine had a part in it. By default that exception makes the leader step down. The
-client sends the request to the next leader, which steps down as well, and so one request keeps a cluster from writing for as long
-as its client tries.
-
-```java
 import java.nio.file.Files;
 import java.util.List;
 import org.apache.ratis.conf.RaftProperties;
@@ -44,15 +34,3 @@ public final class LargeEntry {
     System.exit(0);
   }
 }
-```
-
-The term goes up with each request:
-
-    term 1: Log entry size 5242914 exceeds the max buffer limit of 4194304
-    term 2: Log entry size 5242914 exceeds the max buffer limit of 4194304
-    term 3: Log entry size 5242914 exceeds the max buffer limit of 4194304
-
-**The mend**: `new StateMachineException(memberId, cause, false)`, with which the leader stays.
-
-Until then Concord refuses such a request by its length before Ratis has an entry of it:
-`concord.raft.LogMachine.startTransaction`, tested by `SmallestLimitTest`.

@@ -1,17 +1,3 @@
-# A late append of the old leader replaces committed entries
-
-Apache Ratis 3.3.0, `ratis-server`: `RaftServerImpl.appendEntriesAsync`. Committed entries can be lost.
-
-A follower looks at the leader's term within `synchronized (this)` and appends the entries after it has left the block. In
-between it may vote for a new leader and take in what that one appends. `SegmentedRaftLogCache.computeTruncateIndices` then
-truncates whatever has another term than the late entries, be it newer or committed. A thread has to stand there for an election
-timeout; `future.join()` between the two steps can do that.
-
-The program plays a follower of three members, one of whose threads is held between the two steps. `MemoizedSupplier` is the
-class of Ratis with `public static volatile Runnable inGet = () -> {};` and a call of it in `get()`; it stands first on the class
-path.
-
-```java
 package org.apache.ratis.server.impl;
 
 import java.nio.file.Files;
@@ -87,21 +73,3 @@ public final class LateAppend {
     System.exit(0);
   }
 }
-```
-
-It prints `NEW` and then `OLD`:
-
-    vote for 'next' in term 2: true
-    'next' appends 1: SUCCESS, so it is committed
-    log at 1: NEW
-    log at 1: OLD
-
-With `raft.server.log.append-entries.compose.enabled`, the default, it is the other way round: while an append waits to be
-written, an entry of the next leader with the same index counts as one that exists, whatever its term
-(`ServerImplUtils.NavigableIndices`), and is acknowledged without being written.
-
-**The mend**: compare the term once more under the log's write lock, right before `append`, and compare terms where indices are
-compared.
-
-Until then Concord switches composing off and lets Ratis take in one request of Raft at a time: `concord.raft.net.OneAtATime`,
-tested by `OneAtATimeTest`.

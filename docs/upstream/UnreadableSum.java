@@ -1,13 +1,3 @@
-# One unreadable .md5 hides all snapshots
-
-Apache Ratis 3.3.0, `ratis-server`.
-
-`SimpleStateMachineStorage.loadLatestSnapshot()` lists all snapshots with their sums, and returns null for any `IOException` on the
-way: a flipped byte in the sum of the oldest, a file that may not be read, too many open files. Null also means that there is no snapshot,
-so the state machine starts empty behind a log that was cut. Nothing compares the two: `StateMachineUpdater.applyLog` finds no
-entry 0 and tries again for ever, the member can be elected, nothing is applied any more, and `close()` does not return.
-
-```java
 import java.nio.file.*;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.*;
@@ -31,10 +21,3 @@ public final class UnreadableSum {
     System.out.println(snapshots.loadLatestSnapshot()); // null, and the snapshot at 200 is whole
   }
 }
-```
-
-**The mend**: let the exception through, or leave out only the snapshot whose sum cannot be read. And a server whose log begins
-behind the last applied entry + 1 should refuse to start.
-
-Until then Concord lists the snapshots itself and looks whether the log goes on where the state is: `concord.raft.SnapshotFiles` and
-`concord.raft.Segments`, tested by `SnapshotFilesTest`.

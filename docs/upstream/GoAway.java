@@ -1,14 +1,3 @@
-# GOAWAY has 0 for the last stream, or is not sent
-
-Helidon 4.5.0, `helidon-webserver-http2`.
-
-`Http2Connection` sends `new Http2GoAway(0, …)` in every place. The number is the last stream that the server may have acted on
-(RFC 9113 §6.8), so clients take 0 for "none of your requests was looked at" and send them again, writes too: grpc-java does it by
-itself. A connection that waits for its client gets no GOAWAY at all, when the server stops or the connection has been idle: `close`
-interrupts its thread, which closes the socket. One with a request under way ends with the next frame that comes, whatever it is, and the
-request is lost.
-
-```java
 import io.helidon.webserver.WebServer;
 import java.io.DataInputStream;
 import java.io.OutputStream;
@@ -47,12 +36,3 @@ public class GoAway {
         }
     }
 }
-```
-
-It ends with an `EOFException` in place of a GOAWAY; with an argument it prints `last stream 0`, after the answer on stream 1.
-
-**The mend**: the number is `lastStreamId`, as on the main branch. On `close(false)` the GOAWAY goes out first, then the requests up to
-that stream are answered and newer ones are not begun, then the connection ends.
-
-Until then Concord writes the number into the frame and ends connections itself: `concord.web.grpc.wire.Streams` and
-`GrpcConnections`.

@@ -1,13 +1,3 @@
-# A frame behind a reset ends the whole connection
-
-Helidon 4.5.0, `helidon-webserver-http2`.
-
-Frames of a stream that its client has reset concern that stream alone (RFC 9113 §5.1). `Http2Connection` ends the connection with
-PROTOCOL_ERROR, and with it all other requests, for DATA ("Received data for stream 1 in state CLOSED") and for a second RST_STREAM.
-Clients of Netty, grpc-java among them, send both: a reset overtakes the DATA that waits for the next flush, and each message that
-still arrives for a cancelled call is answered by one more reset.
-
-```java
 import io.helidon.webserver.WebServer;
 import java.io.DataInputStream;
 import java.io.OutputStream;
@@ -43,11 +33,3 @@ public class AfterReset {
         }
     }
 }
-```
-
-It prints `GOAWAY, error 1`. A server that goes on prints nothing.
-
-**The mend**: frames of a stream that has been open and is closed are dropped, and the length of DATA is given back to the window of the
-connection.
-
-Until then Concord does so before Helidon reads: `concord.web.grpc.wire.ReceivedFrames`.

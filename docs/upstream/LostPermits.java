@@ -1,12 +1,3 @@
-# A refused request keeps its permit
-
-Apache Ratis 3.3.0, `ratis-server`: `RaftServerImpl.appendTransaction`.
-
-A write takes a permit of `raft.server.write.element-limit` and `raft.server.write.byte-limit` before it is appended. Two ways out
-do not give it back: the second `checkLeaderState`, which refuses while leadership is being handed over, and a
-`StateMachineException` of `preAppendTransaction`. When the leader stays, it has less room from then on, and none in the end.
-
-```java
 import java.nio.file.Files;
 import java.util.List;
 import org.apache.ratis.conf.RaftProperties;
@@ -48,12 +39,3 @@ public final class LostPermits {
     System.exit(0);
   }
 }
-```
-
-Ten times it prints `not this one`, and then `ResourceUnavailableException: … Failed to acquire a pending write request`.
-
-**The mend**: release the permit on every way out that adds no pending request.
-
-Concord is touched only by the first way, for as long as that member leads: it refuses in `startTransaction`, before there is a
-permit (`concord.raft.LogMachine`), and has room for more than all members send (`concord.raft.RatisConfiguration`, tested by
-`RatisConfigurationTest`).

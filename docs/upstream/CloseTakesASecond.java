@@ -1,12 +1,3 @@
-# Closing a server takes up to a second
-
-Apache Ratis 3.3.0, `ratis-server`.
-
-`SegmentedRaftLogWorker.run()` waits for a task with `queue.poll(ONE_SECOND)` and looks at `running` only between two waits.
-`close()` sets `running` to false and then waits for the thread, which nothing wakes. So `RaftServer.close()` takes up to a
-second when the log is idle, for each group: a second for every test that starts a server, and for every restart.
-
-```java
 import java.nio.file.Files;
 import java.util.List;
 import org.apache.ratis.conf.RaftProperties;
@@ -34,16 +25,3 @@ public final class CloseTakesASecond {
     System.out.println("closing an idle server: " + (System.nanoTime() - start) / 1_000_000 + " ms");
   }
 }
-```
-
-It prints up to 1 000 ms; with the mend below it prints 40.
-
-**The mend**: a task that does nothing wakes the thread.
-
-```java
-  void close() {
-    this.running = false;
-    queue.offer(new PurgeLog(new TruncationSegments(null, null, Collections.emptyList())));
-```
-
-Until then Concord replaces the class: `third-party/ratis/…/SegmentedRaftLogWorker.java`.

@@ -1,16 +1,3 @@
-# A member that has moved is looked for at its old address
-
-Apache Ratis 3.3.0, `ratis-common`, `ratis-server`, `ratis-grpc`. A machine is replaced and its member comes back under its
-name, at another address.
-
-1. `PeerProxyMap` keeps the first address that it is given of a peer: `addRaftPeers` calls `computeIfAbsent`, and
-   `resetProxy` connects to the old address again. Also when the peer was removed from the configuration and added anew.
-2. `setConfiguration` with the same peers at other addresses answers with success and changes nothing:
-   `RaftConfigurationImpl.hasNoChange` compares ids and priorities.
-3. `RaftServerImpl.appendEntriesAsync` does not look whom a request is for (`replyId`). When another member of the group has
-   the old address by now, it takes the entries, and the leader counts its disk for two.
-
-```java
 import java.io.Closeable;
 import java.nio.file.Files;
 import java.util.List;
@@ -57,13 +44,3 @@ final class Moved {
         }
     }
 }
-```
-
-It prints `connects to 127.0.0.1:7001` twice, then `true [n1|127.0.0.1:7001]`.
-
-**The mend**: `PeerProxyMap.computeIfAbsent` replaces the entry when the address differs and closes the old proxy; `hasNoChange`
-compares addresses; a server refuses requests whose `replyId` is not its own.
-
-Until then Concord gives Ratis names instead of addresses and resolves them itself (`concord.raft.net.MovingMembers` and
-`concord.raft.net.MemberNames`), changes the priority of all members together with an address (`concord.raft.Voters`), and refuses what is for
-another member (`concord.raft.peer.Addressee`); tested by `MovedMembersTest`.
