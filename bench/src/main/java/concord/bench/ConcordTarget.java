@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Concord embedded: a durable member in this process, alone and with its defaults, or one of a
-/// cluster.
+/// cluster. [Peer#BASELINE] runs this class on older builds, so it uses only released API.
 final class ConcordTarget implements Target {
     private final Concord concord;
     private final Store store;
@@ -47,5 +47,32 @@ final class ConcordTarget implements Target {
     @Override
     public void close() {
         concord.close();
+    }
+
+    @Override
+    public Target blocking() {
+        return new Blocking();
+    }
+
+    private final class Blocking implements Target {
+        private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+
+        private final Store linearizable = store.reading(Consistency.STRONG);
+
+        @Override
+        public CompletableFuture<?> put(byte[] key, byte[] value) {
+            store.put(Key.of(key), Value.raw(value));
+            return DONE;
+        }
+
+        @Override
+        public Optional<byte[]> get(byte[] key) {
+            return linearizable.get(Key.of(key)).map(entry -> entry.value().bytes());
+        }
+
+        @Override
+        public void close() {
+            concord.close();
+        }
     }
 }

@@ -158,7 +158,8 @@ final class Cost implements AutoCloseable {
             this.length = length;
             this.store = of.concord.store();
             this.data = new Dataset(KEYS, load.threads());
-            this.call = writer -> writer.put(of.target);
+            var api = load.api(of.target);
+            this.call = writer -> writer.put(api);
             Dataset.fill(of.target, data.writers());
             this.keys =
                     name.startsWith("get")

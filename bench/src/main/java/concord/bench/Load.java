@@ -71,10 +71,16 @@ record Load(String name, int threads, boolean virtual, int window) {
         return window == 1;
     }
 
+    /// The API of a target that this load calls.
+    Target api(Target target) {
+        return blocking() ? target.blocking() : target;
+    }
+
     /// Puts until the time is over and all puts are acknowledged.
     Interval run(Target target, List<Writer> writers, Duration duration)
             throws InterruptedException, ExecutionException {
-        return run(writers, writer -> writer.put(target), duration);
+        var api = api(target);
+        return run(writers, writer -> writer.put(api), duration);
     }
 
     /// Calls until the time is over and all calls are answered.

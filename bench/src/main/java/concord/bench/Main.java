@@ -22,6 +22,9 @@ final class Main {
     private static final Map<String, String> SOAK = with(CLUSTER, "loads", "async:10000");
     private static final Map<String, String> JOIN = with(CLUSTER, "keys", "1000000");
 
+    private static final Map<String, String> GET =
+            Map.of("targets", "concord,map", "warmup", "2", "seconds", "3");
+
     private Main() {}
 
     public static void main(String[] arguments) throws Exception {
@@ -30,6 +33,7 @@ final class Main {
                 Arrays.asList(arguments).subList(Math.min(1, arguments.length), arguments.length);
         switch (command) {
             case "put" -> new Rounds(Options.parse(options)).run();
+            case "get" -> new GetRounds(Options.parse(options, GET)).run();
             case "trial" -> System.out.println(trial(Options.parse(options)).run().line());
             case "cluster" -> new ClusterRounds(Options.parse(options, CLUSTER)).run();
             case "failover" -> new Failover(Options.parse(options, FAILOVER)).run();
@@ -37,7 +41,7 @@ final class Main {
             case "join" -> new Join(Options.parse(options, JOIN)).run();
             default ->
                     throw new IllegalArgumentException(
-                            "bench/run put|cluster|failover|soak|join [--option value]...");
+                            "bench/run put|get|cluster|failover|soak|join [--option value]...");
         }
         // Peers leave threads behind that are not daemons.
         System.exit(0);

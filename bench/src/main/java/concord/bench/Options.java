@@ -1,5 +1,9 @@
 package concord.bench;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,12 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// What the command line asks for; a trial's JVM gets the same options as the rounds that start it.
 record Options(Map<String, String> values) {
     private static final Map<String, String> DEFAULTS =
             Map.ofEntries(
-                    Map.entry("targets", "jraft,fsync"),
+                    Map.entry("targets", "concord,jraft,fsync"),
                     Map.entry("loads", "async:10000,vt:1000,vt:64,thread:1"),
                     Map.entry("rounds", "5"),
                     Map.entry("keys", "100000"),
@@ -30,6 +35,7 @@ record Options(Map<String, String> values) {
                     Map.entry("minutes", "10"),
                     Map.entry("writers", "16"),
                     Map.entry("dir", "bench/target/data"),
+                    Map.entry("baseline", ""),
                     Map.entry("modules", "bench/target/modules"));
 
     static Options parse(List<String> arguments) {
@@ -155,7 +161,7 @@ record Options(Map<String, String> values) {
     }
 
     /// The same for every target.
-    private List<String> jvm() {
+    List<String> jvm() {
         var heap = value("heap");
         return List.of(
                 "-Xms" + heap,
@@ -164,9 +170,25 @@ record Options(Map<String, String> values) {
                 "-XX:+Use" + value("gc") + "GC");
     }
 
-    /// The module path of the targets that run as modules.
-    Path modules() {
-        return Path.of(value("modules"));
+    /// Concord's module path. Telemetry and audit are left out: they start when they are found.
+    String modules() {
+        try (var jars = Files.list(Path.of(value("modules")))) {
+            return jars.map(Path::toString)
+                    .filter(jar -> !jar.matches(".*/concord-(telemetry|audit)-[^/]*"))
+                    .collect(Collectors.joining(File.pathSeparator));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// These options with the module path of the other build.
+    Options baseline() {
+        var modules = value("baseline");
+        if (modules.isEmpty() || !Files.isDirectory(Path.of(modules))) {
+            throw new IllegalArgumentException(
+                    "the target baseline needs --baseline OTHER_CHECKOUT/bench/target/modules");
+        }
+        return with("modules", modules);
     }
 
     private String value(String name) {

@@ -17,12 +17,25 @@ enum Peer {
         List<String> jvm(Options options) {
             return List.of(
                     "-p",
-                    options.modules().toString(),
+                    options.modules(),
                     "--add-modules",
                     "concord.core,concord.raft",
                     "--enable-native-access=org.apache.ratis",
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=error");
+        }
+    },
+
+    /// Another build of Concord, from the modules in `--baseline`.
+    BASELINE {
+        @Override
+        Target open(Path directory) throws Exception {
+            return CONCORD.open(directory);
+        }
+
+        @Override
+        List<String> jvm(Options options) {
+            return CONCORD.jvm(options.baseline());
         }
     },
 

@@ -22,6 +22,12 @@ interface Target extends AutoCloseable {
         return CompletableFuture.completedFuture(get(key));
     }
 
+    /// The same store for callers that wait for each call. A store that has a blocking API uses it
+    /// here and returns completed futures.
+    default Target blocking() {
+        return this;
+    }
+
     @Override
     void close();
 }

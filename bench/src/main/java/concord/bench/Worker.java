@@ -40,7 +40,8 @@ final class Worker {
 
         Load.Interval run(Target target, Duration duration)
                 throws InterruptedException, ExecutionException {
-            return load.run(writers, writer -> operation.call(writer, target), duration);
+            var api = load.api(target);
+            return load.run(writers, writer -> operation.call(writer, api), duration);
         }
     }
 
