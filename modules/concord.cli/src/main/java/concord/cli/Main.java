@@ -15,6 +15,7 @@ import concord.cli.remote.IndexCommands;
 import concord.cli.remote.LeaseCommands;
 import concord.cli.remote.RemoteCommands;
 import concord.cli.remote.Shell;
+import concord.cli.server.ConsoleCommand;
 import concord.cli.server.StartCommand;
 import concord.core.Settings;
 import java.io.FileDescriptor;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// The program `concord`.
 public final class Main {
 
-    /// Says which of `out` and `err` are screens; set by the launcher, which can tell.
+    /// Lists which of `out` and `err` are terminals. The launcher script sets it.
     private static final String SCREENS = "concord.screens";
 
     private final Terminal terminal;
@@ -84,7 +85,7 @@ public final class Main {
         spec.addOption(
                 OptionSpec.builder("-V", "--version")
                         .versionHelp(true)
-                        .description("Says which version this is.")
+                        .description("Prints the version.")
                         .build());
         spec.versionProvider(() -> new String[] {Release.describe()});
         SettingOptions options = new SettingOptions(environment, directory, Settings.known());
@@ -92,36 +93,36 @@ public final class Main {
         spec.addSubcommand("start", new StartCommand(terminal, options).spec());
         add(spec, RemoteCommands.alone(shell));
         add(spec, List.of(DoctorCommand.spec(shell, options, Settings.known())));
+        add(spec, List.of(ConsoleCommand.spec(shell)));
         CommandSpec cluster =
                 group(spec, "cluster", "Shows and changes the members.", "cluster status");
         add(cluster, ClusterCommands.all(shell));
         add(cluster, List.of(new RecoverCommand(terminal, options).spec()));
         add(
-                group(spec, "token", "Makes, lists and revokes tokens.", "token list"),
+                group(spec, "token", "Creates, lists and revokes tokens.", "token list"),
                 AccessCommands.ofTokens(shell));
         add(
-                group(spec, "role", "Makes, lists and removes roles.", "role list"),
+                group(spec, "role", "Creates, lists and removes roles.", "role list"),
                 AccessCommands.ofRoles(shell));
         add(
-                group(spec, "index", "Makes, lists and uses secondary indexes.", "index list"),
+                group(spec, "index", "Creates, lists and uses secondary indexes.", "index list"),
                 IndexCommands.all(shell));
         add(
-                group(spec, "lease", "Grants, keeps and revokes leases.", "lease list"),
+                group(spec, "lease", "Grants, renews and revokes leases.", "lease list"),
                 LeaseCommands.all(shell));
         add(
-                group(spec, "backup", "Makes, checks and restores backups.", "backup list"),
+                group(spec, "backup", "Creates, verifies and restores backups.", "backup list"),
                 BackupCommands.all(shell));
         add(
                 group(spec, "audit", "Reads the audit trail of a member.", "audit verify"),
                 AuditCommands.all(terminal, environment, directory));
         add(
-                group(spec, "cert", "Makes certificates for development.", "cert generate"),
+                group(spec, "cert", "Creates certificates for development.", "cert generate"),
                 List.of(new GenerateCommand(terminal, directory).spec()));
         add(spec, List.of(CompletionCommand.of(shell)));
         add(spec, List.of(version(shell)));
-        spec.usageMessage().footer("", "'concord COMMAND --help' tells more of a command.");
-        // An argument that begins with @ is what it says: a value, or a file that the command
-        // reads.
+        spec.usageMessage().footer("", "Run 'concord COMMAND --help' for details.");
+        // The commands interpret a leading @ themselves, as a value or a file to read.
         return new CommandLine(spec).setExpandAtFiles(false);
     }
 
@@ -129,7 +130,7 @@ public final class Main {
         commands.forEach(command -> group.addSubcommand(command.name(), command));
     }
 
-    /// A command that is nothing without one of its own.
+    /// A command that only groups subcommands.
     private CommandSpec group(CommandSpec parent, String name, String description, String example) {
         CommandSpec spec = command(name, description, () -> askForCommand(name, example));
         parent.addSubcommand(name, spec);
@@ -160,7 +161,7 @@ public final class Main {
     }
 
     private static CommandSpec version(Shell shell) {
-        return Command.local(shell, "version", "Says which version this is.")
+        return Command.local(shell, "version", "Prints the version.")
                 .answers()
                 .example("concord version -o json")
                 .runs(call -> {

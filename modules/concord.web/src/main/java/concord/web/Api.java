@@ -8,7 +8,7 @@ import concord.web.http.Route;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// All that can be asked over HTTP, and who may ask it.
+/// The route table of the HTTP API.
 final class Api {
 
     private Api() {}
@@ -18,16 +18,17 @@ final class Api {
         return Stream.concat(openRoutes(concord), guardedRoutes(concord)).toList();
     }
 
-    /// Those that everybody may use.
+    /// Routes that need no token.
     private static Stream<Route> openRoutes(Concord concord) {
         return Stream.of(
                         new HealthRoutes(concord).routes(),
                         new OpenApiRoutes().routes(),
-                        new DocsRoutes().routes())
+                        new DocsRoutes().routes(),
+                        ConsoleRoutes.linked(concord.settings()))
                 .flatMap(List::stream);
     }
 
-    /// Those that need a token where `auth.enabled` is on.
+    /// Routes that need a token if `auth.enabled` is on.
     private static Stream<Route> guardedRoutes(Concord concord) {
         return Stream.of(
                         new KeyRoutes(concord).routes(),
@@ -41,15 +42,16 @@ final class Api {
                         new StatusRoutes().routes(),
                         new OperatorRoutes(concord).routes(),
                         new ClusterRoutes(concord).routes(),
+                        new IdentityRoutes(concord).routes(),
                         new TokenRoutes(concord).routes(),
                         new RoleRoutes(concord).routes(),
                         new AuditRoutes().routes(),
                         new BackupRoutes(concord).routes())
                 .flatMap(List::stream)
-                .map(route -> route.behind(door(concord)));
+                .map(route -> route.behind(authenticator(concord)));
     }
 
-    private static Authenticator door(Concord concord) {
+    private static Authenticator authenticator(Concord concord) {
         return (request, trace) ->
                 concord.admit(
                         Credentials.token(request.headers()),

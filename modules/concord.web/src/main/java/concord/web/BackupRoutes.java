@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Backups: made, listed, checked, restored, and the old ones deleted. A file goes and comes as a
-/// stream, whatever its size.
+/// Creates, lists, verifies, restores and prunes backups. Files of any size are streamed.
 final class BackupRoutes {
 
     private static final String ALL = "/backups";
@@ -51,8 +50,7 @@ final class BackupRoutes {
         return Answer.ok(data -> data.objects("backups", all, BackupRoutes::write));
     }
 
-    /// What cannot be made is told while the status can still say so: the file is there before any
-    /// of it is sent.
+    /// The file is complete before sending begins, so a failure can still set the HTTP status.
     private static Answer create(Exchange exchange) {
         Backups backups = backups(exchange);
         if (exchange.prefers(BYTES)) {
@@ -89,7 +87,7 @@ final class BackupRoutes {
         });
     }
 
-    /// A kept file by its name, or the file itself.
+    /// Accepts either the name of a stored backup or an uploaded file.
     private <T> T either(
             Exchange exchange, Function<String, T> named, Function<InputStream, T> streamed) {
         String type = exchange.contentType().orElse("");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The members of the cluster: who they are, who leads, and whether they agree.
+/// Membership, leadership transfer and state comparison.
 ///
 /// A change is answered when it is done, which may take minutes: a new member has to catch up
 /// first.

@@ -8,14 +8,14 @@ import io.helidon.http.HeaderValues;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The description of the API for people: Swagger UI over the OpenAPI document. All of it comes
-/// from this module, and the page may ask nobody else for anything.
+/// Swagger UI for the OpenAPI document. All files come from this module, and the page may not
+/// contact other servers.
 final class DocsRoutes {
 
     private static final String PAGE = "/api/docs";
 
-    /// Swagger UI sets styles of elements, and has its icons inside its style sheet.
-    private static final Header NOBODY_ELSE =
+    /// Swagger UI needs inline styles, and data URLs for its icons.
+    private static final Header POLICY =
             HeaderValues.createCached(
                     HeaderNames.create("Content-Security-Policy"),
                     "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:;"
@@ -39,8 +39,7 @@ final class DocsRoutes {
     }
 
     private static Route file(String path, String resource, String type) {
-        Answer answer =
-                Answer.text(type, Resources.read(resource)).with(NOBODY_ELSE).with(FOR_AN_HOUR);
+        Answer answer = Answer.text(type, Resources.read(resource)).with(POLICY).with(FOR_AN_HOUR);
         return Route.page(path, _ -> answer);
     }
 }

@@ -29,11 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// The server: one listener for HTTP and gRPC, the limits in force on it, and the routes and calls
-/// behind it.
+/// One listener for HTTP and gRPC, with its limits, routes and methods.
 final class HttpEndpoint implements Endpoint {
 
-    /// What a body may have on top of the largest value: the JSON around it.
+    /// Room for the JSON around the largest value.
     static final int ENVELOPE_BYTES = 64 << 10;
 
     private static final int WINDOW_BYTES = 1 << 20;
@@ -46,20 +45,19 @@ final class HttpEndpoint implements Endpoint {
                     Duration.ofMinutes(5),
                     Duration.ofSeconds(10));
 
-    /// How often in ten seconds a connection may reset streams. A client that cancels calls, or
-    /// whose deadlines pass, does nothing else.
+    /// Stream resets allowed per connection in ten seconds. The limit is high because every
+    /// cancelled or timed-out gRPC call is a reset.
     private static final int RESETS_MAX = 2_000;
 
-    /// How long a close waits for requests under way before it interrupts them.
+    /// How long `close` waits for running requests before it interrupts them.
     private static final Duration GRACE = Duration.ofMillis(1500);
 
-    /// After what time a connection is closed. A request that is there is answered first, however
-    /// long that takes.
+    /// Connection timeouts. A fully received request is always answered first.
     ///
-    /// @param idle how long nothing may come
+    /// @param idle how long a connection may be idle
     /// @param head how long the headers of a request may take
     /// @param body how long its body may take
-    /// @param checkPeriod how often that is looked at
+    /// @param checkPeriod how often the timeouts are checked
     record Patience(Duration idle, Duration head, Duration body, Duration checkPeriod) {}
 
     private final WebServer server;
@@ -101,7 +99,7 @@ final class HttpEndpoint implements Endpoint {
         return start(settings, table, PATIENCE);
     }
 
-    /// Starts to serve these routes on connections that may take so long.
+    /// Starts to serve these routes with the given timeouts.
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
     static HttpEndpoint start(Settings settings, List<Route> table, Patience patience) {
@@ -144,13 +142,13 @@ final class HttpEndpoint implements Endpoint {
         WebServerConfig.Builder config =
                 config(listen, connectionsMax + Crowd.PLACES_BEYOND, patience);
         tls.ifPresent(config::tls);
-        // Of Helidon's sockets the plain one keeps a buffer less for each connection. It is for
-        // connections without TLS alone.
+        // Helidon's plain socket needs one buffer less per connection, but is only usable without
+        // TLS.
         config.useNio(tls.isPresent());
         GrpcConnections grpc =
                 new GrpcConnections(http2(), calls, bodyMaxBytes, patience.body(), observer, room);
         WebServer server =
-                config.maxPayloadSize(-1) // each route sees to it, for some have no limit
+                config.maxPayloadSize(-1) // checked per route, because some have no limit
                         .addConnectionSelector(
                                 new SharedPort(
                                         http1(patience, bodyMaxBytes),
@@ -161,8 +159,9 @@ final class HttpEndpoint implements Endpoint {
                         .build()
                         .start();
         if (!server.isRunning()) {
-            // Helidon has told the log why; the address was free a moment ago.
-            throw ListenAddress.refused(listen, "it was taken in the meantime", null);
+            // Helidon has logged the cause; the address was free a moment ago.
+            throw ListenAddress.refused(
+                    listen, "another process took the port during startup", null);
         }
         return new HttpEndpoint(server, routes, grpc, room, host);
     }
@@ -175,7 +174,7 @@ final class HttpEndpoint implements Endpoint {
                 .shutdownHook(false) // the launcher stops the server, before the store
                 .shutdownGracePeriod(GRACE)
                 .maxTcpConnections(connectionsMax)
-                .writeBufferSize(0) // what is sent in pieces is gathered by Sending
+                .writeBufferSize(0) // Sending buffers streamed responses
                 .idleConnectionTimeout(patience.idle())
                 .idleConnectionPeriod(patience.checkPeriod())
                 .connectionOptions(SocketOptions.builder().tcpNoDelay(true).build())
@@ -189,17 +188,17 @@ final class HttpEndpoint implements Endpoint {
                 Http1Config.builder()
                         .maxPrologueLength(UnroutedFailures.REQUEST_LINE_MAX_BYTES)
                         .maxHeadersSize(UnroutedFailures.HEADERS_MAX_BYTES)
-                        .validatePath(false) // a key may be what is no path; Routes reads it raw
-                        .validatePrologue(false) // QueryParameters does, and says what is wrong
+                        .validatePath(false) // a key need not be a valid path
+                        .validatePrologue(false) // QueryParameters gives better errors
                         .sendKeepAliveHeader(false);
         return new LingeringHttp1(
                 http1, patience.head(), patience.body(), Math.toIntExact(bodyMaxBytes));
     }
 
-    /// Frames that are more than a quarter of the window let Helidon give back at once what a frame
-    /// took of the windows. Otherwise it saves that up, for the connection in a field that all its
-    /// streams' threads change without a lock: room is lost until the connection stands still, and
-    /// clients see an update by 0, which ends it.
+    /// With a maximum frame size above a quarter of the window, Helidon returns flow-control credit
+    /// after each frame. Otherwise it accumulates the credit in a field that all stream threads
+    /// update without a lock. Credit is then lost until the connection stalls, or a client receives
+    /// a window update of 0 and disconnects.
     private static Http2Config http2() {
         return Http2Config.builder()
                 .maxHeaderListSize(UnroutedFailures.HEADERS_MAX_BYTES)
@@ -210,8 +209,8 @@ final class HttpEndpoint implements Endpoint {
                 .build();
     }
 
-    /// Helidon would refuse every class to Java deserialization in the whole process. That is not
-    /// for a server among other modules to decide: the Raft engine sends its exceptions that way.
+    /// By default Helidon blocks Java deserialization for the whole process. The Raft engine needs
+    /// it to send exceptions.
     private static void leaveDeserializationAlone() {
         try {
             SerializationConfig.builder()
@@ -220,16 +219,16 @@ final class HttpEndpoint implements Endpoint {
                     .build()
                     .configure();
         } catch (IllegalArgumentException e) {
-            // The program around this server uses Helidon too, and has decided already.
+            // The embedding application also uses Helidon and has already configured this.
         }
     }
 
-    /// How many calls of gRPC are under way.
+    /// The number of running gRPC calls.
     int calls() {
         return grpc.calls();
     }
 
-    /// How many bytes of requests are held.
+    /// The request bytes held in memory.
     long heldBytes() {
         return room.heldBytes();
     }

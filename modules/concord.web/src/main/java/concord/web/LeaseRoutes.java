@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
-/// Leases: granted, kept alive, revoked.
+/// Grants, lists, renews and revokes leases.
 final class LeaseRoutes {
 
     private static final String ALL = "/leases";

@@ -3,13 +3,14 @@ package concord.web;
 import concord.core.Concord;
 import concord.core.Range;
 import concord.core.Store;
+import concord.json.EntryJson;
 import concord.json.Ranges;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;
 import java.util.List;
 
-/// The keys of a prefix or a range, in order, streamed.
+/// Lists keys in order: a prefix or range as a stream, or one page of a folder.
 final class ListRoutes {
 
     private final Stores stores;
@@ -34,7 +35,33 @@ final class ListRoutes {
                         "count_only",
                         "revision",
                         Stores.CONSISTENCY,
+                        Stores.TIMEOUT),
+                Route.get(
+                        "/folders",
+                        this::folders,
+                        "prefix",
+                        "delimiters",
+                        "limit",
+                        "cursor",
+                        Stores.CONSISTENCY,
                         Stores.TIMEOUT));
+    }
+
+    private Answer folders(Exchange exchange) {
+        var query = exchange.query();
+        Store store = stores.of(exchange);
+        var folder =
+                new Folder(query.text("prefix").orElse(""), query.text("delimiters").orElse("/"));
+        // The page is held in memory, so its size is bounded.
+        int limit = Math.min(Ranges.limit(query.number("limit")), Range.PAGE_ENTRIES);
+        Folder.Listing listing = folder.list(store, query.text("cursor").map(Ranges::key), limit);
+        return Answer.streamed(
+                () -> {},
+                data -> {
+                    EntryJson.keys(data, "folders", listing.folders());
+                    data.objects("entries", listing.entries(), Listed.form(true, store));
+                    Listed.writeCursor(data, listing.next());
+                });
     }
 
     private Answer list(Exchange exchange) {

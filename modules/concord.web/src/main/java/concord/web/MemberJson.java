@@ -4,8 +4,8 @@ import concord.core.Member;
 import concord.json.JsonOutput;
 import java.util.List;
 
-/// Members as JSON. What is not known of one is `null`: the address of a member without a network,
-/// and how far behind one is that does not answer its leader.
+/// Members as JSON. The address is `null` for a member without a network, and the lag is `null` for
+/// one that does not respond to the leader.
 final class MemberJson {
 
     private MemberJson() {}

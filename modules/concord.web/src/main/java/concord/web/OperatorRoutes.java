@@ -11,11 +11,14 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
-/// The pages of the member's observers for those who run it, such as `/metrics`. Who may ask for
-/// the member's status may see them.
+/// Serves the observers' pages, such as `/metrics`, to callers that may read the status.
 final class OperatorRoutes {
+
+    /// The page of the console's observer.
+    private static final String VITALS = Route.PREFIX + "/vitals";
 
     private final List<OperatorPage> pages;
 
@@ -24,13 +27,16 @@ final class OperatorRoutes {
     }
 
     List<Route> routes() {
-        return pages.stream()
-                .map(page -> Route.page(page.path(), exchange -> answer(exchange, page)))
-                .toList();
+        List<Route> routes = new ArrayList<>();
+        pages.forEach(page -> routes.add(Route.page(page.path(), it -> answer(it, page))));
+        if (pages.stream().map(OperatorPage::path).noneMatch(VITALS::equals)) {
+            routes.add(ConsoleRoutes.disabled(VITALS));
+        }
+        return routes;
     }
 
     private static Answer answer(Exchange exchange, OperatorPage page) {
-        var _ = exchange.access().status(); // refused to those whose token does not count any more
+        var _ = exchange.access().status(); // throws if the token is not valid
         String type = page.mediaType(exchange.header(HeaderNames.ACCEPT));
         var text = new StringWriter();
         try {

@@ -5,14 +5,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/// The files that this module brings along.
+/// Reads this module's resources.
 final class Resources {
 
     private Resources() {}
 
-    /// All of a file.
+    /// Reads a whole file.
     ///
-    /// @param name where it is, below this package
+    /// @param name its path relative to this package
     static ByteBuffer read(String name) {
         try (InputStream in = Resources.class.getResourceAsStream(name)) {
             if (in == null) {

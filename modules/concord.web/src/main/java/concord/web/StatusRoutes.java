@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a member knows of itself, also while it does not serve.
+/// The member's status, available even while it is not serving.
 final class StatusRoutes {
 
     private final Map<String, Integer> formats = Concord.formats();
@@ -53,8 +53,8 @@ final class StatusRoutes {
         data.number("applied_index", status.appliedIndex());
     }
 
-    /// The members, which only a leader tells. Without one nobody is asked: the status is wanted
-    /// most just then, and has to come at once.
+    /// Only a leader can list the members. Without one the call is skipped, so that the status
+    /// returns at once during an outage.
     private static Optional<List<Member>> members(Access access, Status status) {
         if (status.leader().isEmpty()) {
             return Optional.empty();
@@ -62,7 +62,7 @@ final class StatusRoutes {
         try {
             return Optional.of(access.cluster().members());
         } catch (ConcordException.Unavailable e) {
-            return Optional.empty(); // the leader has gone in this moment
+            return Optional.empty(); // the leader was just lost
         }
     }
 }

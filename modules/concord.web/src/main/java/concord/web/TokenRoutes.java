@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Tokens: made, listed, revoked. A secret is in the answer to the request that makes it, and
-/// nowhere else.
+/// Creates, lists and revokes tokens. Only the response to the creation contains the secret.
 final class TokenRoutes {
 
     private static final String ALL = "/tokens";
@@ -82,7 +81,7 @@ final class TokenRoutes {
         return Answer.ok(data -> data.flag("revoked", revoked));
     }
 
-    private static void write(JsonOutput json, Token token) {
+    static void write(JsonOutput json, Token token) {
         json.text("id", token.id());
         json.text(NAME, token.name());
         json.texts(ROLES, token.roles());

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/// A member and the ways into it, opened in order and closed in the reverse of it.
+/// A member and its endpoints, opened in order and closed in reverse order.
 ///
-/// Thread-safe: it may be stopped while it still starts.
+/// Thread-safe: it may be stopped during startup.
 public final class Server {
 
     /// Opens the member.
     @FunctionalInterface
     public interface Opener {
 
-        /// Opens a member that tells the observers what happens to it.
+        /// Opens a member that reports to these observers.
         Concord open(Settings settings, List<Observer> observers);
     }
 
@@ -38,10 +38,10 @@ public final class Server {
         this.endpoints = List.copyOf(endpoints);
     }
 
-    /// Starts everything. What was opened before something failed is left to [#stop].
+    /// Starts the member and its endpoints. After a failure, [#stop] closes the parts already open.
     ///
-    /// @return where it listens
-    /// @throws concord.core.ConcordException.OpenFailed when a part cannot start, with what to do
+    /// @return the listen addresses
+    /// @throws concord.core.ConcordException.OpenFailed if a part cannot start
     public List<String> start(Settings settings) {
         Concord concord = opener.open(settings, List.of(this::hear));
         parts.push(new Part("closing the store", concord));
@@ -60,17 +60,17 @@ public final class Server {
         }
     }
 
-    /// Waits until the member stops by itself, which may be for ever.
+    /// Blocks until the member fails, possibly forever.
     ///
-    /// @return why
+    /// @return the reason
     public String awaitFailure() {
         return failure.join();
     }
 
-    /// Stops the ways in, lets them finish what they began, then closes the member.
+    /// Stops the endpoints, lets running requests finish, then closes the member.
     ///
     /// @param limit how long that may take
-    /// @return what was not finished; nothing when all went well
+    /// @return the steps that failed or did not finish
     public List<String> stop(Duration limit) {
         List<String> broken = new ArrayList<>();
         Thread closing =

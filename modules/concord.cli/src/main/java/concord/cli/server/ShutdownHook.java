@@ -7,13 +7,13 @@ import concord.cli.Terminal;
 import java.time.Duration;
 import java.util.List;
 
-/// Stops the server when the process is told to end, by SIGTERM, SIGINT or SIGHUP.
+/// Stops the server on SIGTERM, SIGINT or SIGHUP.
 ///
 /// It ends with `halt`, because a JVM that ends by a signal otherwise reports 128 + the signal's
 /// number, and a supervisor takes that for a failure.
 final class ShutdownHook {
 
-    /// How long stopping may take: five seconds are promised, the rest is for the JVM itself.
+    /// The time limit for stopping. The documented limit is five seconds, including the JVM's exit.
     static final Duration LIMIT = Duration.ofMillis(4500);
 
     private final System.Logger log = System.getLogger("concord");
@@ -32,7 +32,7 @@ final class ShutdownHook {
         return hook;
     }
 
-    /// Makes the process end with a code that says that it failed.
+    /// Sets a failing exit code.
     ///
     /// @return that code
     int failed(int code) {
@@ -52,9 +52,9 @@ final class ShutdownHook {
                         (System.nanoTime() - start) / 1_000_000);
             } else {
                 terminal.complain(
-                        "stopped before all was finished: "
+                        "shutdown did not complete: "
                                 + String.join(", ", unfinished)
-                                + "\nwhat was acknowledged is on disk");
+                                + "\nall acknowledged writes are on disk");
                 exitCode = ExitCode.FAILED;
             }
         }

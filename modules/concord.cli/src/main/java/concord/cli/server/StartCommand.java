@@ -10,6 +10,7 @@ import concord.cli.log.Log;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.spi.ConsoleProvider;
 import concord.core.spi.EndpointProvider;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public final class StartCommand implements Callable<Integer> {
         describe();
     }
 
-    /// The command as picocli wants it: an option for each setting.
+    /// The picocli model, with an option for each setting.
     public CommandSpec spec() {
         return spec;
     }
@@ -53,9 +54,9 @@ public final class StartCommand implements Callable<Integer> {
                         "",
                         SettingOptions.LAYERS,
                         "",
-                        "Exit codes: 0 stopped as it was told to, 1 failed, 2 wrong arguments or"
-                                + " configuration, 3 out of memory, 4 the data do not fit the"
-                                + " heap. After 2 and 4 another start changes nothing.");
+                        "Exit codes: 0 clean shutdown, 1 failure, 2 usage or"
+                                + " configuration error, 3 out of memory, 4 the data does not fit"
+                                + " the heap. Restarting does not help after 2 or 4.");
     }
 
     @Override
@@ -84,7 +85,8 @@ public final class StartCommand implements Callable<Integer> {
             reason = server.awaitFailure();
         } catch (ConcordException e) {
             reason = String.valueOf(e.getMessage());
-            // Data that do not fit the heap will not do so next time: no supervisor is to try.
+            // A restart cannot help if the data does not fit the heap; the exit code tells the
+            // supervisor.
             code = e.getCause() instanceof OutOfMemoryError ? ExitCode.HEAP_TOO_SMALL : code;
         }
         server.stop(ShutdownHook.LIMIT);
@@ -108,7 +110,7 @@ public final class StartCommand implements Callable<Integer> {
                                     data,
                                     owner));
         } catch (IOException e) {
-            // The start says what cannot be read.
+            // Opening the member reports unreadable files.
         }
     }
 
@@ -130,6 +132,11 @@ public final class StartCommand implements Callable<Integer> {
         options.file(spec).ifPresent(file -> lines.add("  config   " + file.toAbsolutePath()));
         lines.add("  data     " + settings.get(Settings.DATA_DIR).toAbsolutePath().normalize());
         addresses.forEach(address -> lines.add("  listens  " + address));
+        ServiceLoader.load(ConsoleProvider.class)
+                .findFirst()
+                .filter(console -> console.isEnabled(settings))
+                .flatMap(_ -> addresses.stream().filter(it -> it.startsWith("http")).findFirst())
+                .ifPresent(address -> lines.add("  console  " + address + ConsoleProvider.PATH));
         lines.add("  stop     Ctrl+C, or SIGTERM to process " + ProcessHandle.current().pid());
         terminal.tell(String.join("\n", lines));
     }

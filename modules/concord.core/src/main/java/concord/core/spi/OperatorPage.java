@@ -4,21 +4,21 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.Optional;
 
-/// A page about a member for those who run it, such as its metrics. A server over the member shows
-/// it beside what it serves itself, to the same callers that may ask for its status.
+/// A page for operators, such as a member's metrics. The HTTP server serves it to every caller that
+/// may read the status.
 public interface OperatorPage {
 
-    /// Where it is: `/metrics`.
+    /// The path, such as `/metrics`.
     String path();
 
-    /// The media type that it is shown in.
+    /// Chooses the media type of the response.
     ///
-    /// @param accepted what the client would like to have, as its header `Accept` says it
+    /// @param accepted the request's `Accept` header
     String mediaType(Optional<String> accepted);
 
-    /// Writes it, as it is now. Called by several threads at once.
+    /// Writes the current content. Called concurrently.
     ///
-    /// @param mediaType one that [#mediaType] has named
+    /// @param mediaType a result of [#mediaType]
     /// @throws IOException from the writer
     void write(Writer writer, String mediaType) throws IOException;
 }

@@ -10,31 +10,30 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
-/// The entries of a range as of one revision, read page by page: nothing is held for a client that
-/// takes them slowly, not even the revision. When history forgets it meanwhile, the rest fails with
-/// [concord.core.ConcordException.Compacted].
+/// Iterates over a range at one revision, page by page. A slow client does not pin the revision: if
+/// it is compacted meanwhile, the next page fails with [concord.core.ConcordException.Compacted].
 public final class Pages implements Iterator<Entry> {
 
     private final Store rest;
     private final Range range;
     private final long revision;
 
-    /// How many entries are wanted behind this page.
+    /// The number of entries still wanted after this page.
     private long left;
 
     private Page page;
     private int at;
 
-    /// Reads the first page, as fresh as the store reads.
+    /// Reads the first page at the store's consistency level.
     ///
-    /// @param range its limit is that of all pages together
+    /// @param range its limit applies to all pages together
     public Pages(Store store, Range range) {
         this.range = range;
         this.left = range.limit().orElse(Integer.MAX_VALUE);
         this.page = store.list(range.limit(pageEntries()));
         this.left -= page.entries().size();
         this.revision = page.revision();
-        // The first page has waited for what is to be seen; the rest is of that revision.
+        // The first read has passed the read barrier, and later pages use its revision.
         this.rest = store.reading(Consistency.EVENTUAL);
     }
 
@@ -42,12 +41,12 @@ public final class Pages implements Iterator<Entry> {
         return (int) Math.min(left, Range.PAGE_ENTRIES);
     }
 
-    /// The revision that all entries are of.
+    /// The revision at which all entries are read.
     public long revision() {
         return revision;
     }
 
-    /// The key behind which the range goes on beyond its limit; known when there are no more.
+    /// The cursor for entries beyond the limit. Valid once the iterator is exhausted.
     public Optional<Key> cursor() {
         return page.next();
     }

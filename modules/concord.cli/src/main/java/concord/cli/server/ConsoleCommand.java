@@ -1,0 +1,89 @@
+package concord.cli.server;
+
+import concord.cli.ExitCode;
+import concord.cli.remote.Call;
+import concord.cli.remote.Command;
+import concord.cli.remote.Shell;
+import concord.cli.remote.UsageException;
+import concord.core.spi.ConsoleProvider;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `concord console`: opens a member's web console in the browser.
+public final class ConsoleCommand {
+
+    private static final int DEFAULT_PORT = 4000;
+    private static final String DEFAULT_ENDPOINT = "http://127.0.0.1:" + DEFAULT_PORT;
+    private static final String PRINT = "--print";
+
+    private ConsoleCommand() {}
+
+    /// The command.
+    public static CommandSpec spec(Shell shell) {
+        return Command.local(shell, "console", "Opens the web console in a browser.")
+                .option(
+                        "--endpoint",
+                        "URL",
+                        "The member's address; the first is used if there are several. Default:"
+                                + " CONCORD_ENDPOINT, or "
+                                + DEFAULT_ENDPOINT
+                                + ".")
+                .flag(PRINT, "Prints the address without opening it.")
+                .note(
+                        "Runs the program in BROWSER, or else xdg-open (open on macOS). A member"
+                                + " that is not on loopback needs console.enabled=true.")
+                .example("concord console")
+                .runs(ConsoleCommand::run);
+    }
+
+    private static int run(Call call) throws InterruptedException {
+        Shell shell = call.shell();
+        String url = url(call.namedEndpoints().stream().findFirst().orElse(DEFAULT_ENDPOINT));
+        shell.terminal().tell(url);
+        String opener = System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
+        String browser = shell.environment().getOrDefault("BROWSER", opener);
+        if (call.flag(PRINT) || open(browser, url)) {
+            return ExitCode.OK;
+        }
+        shell.terminal()
+                .complain(
+                        "could not open a browser with '"
+                                + browser
+                                + "'; open the address yourself, or set BROWSER");
+        return ExitCode.FAILED;
+    }
+
+    /// As in other commands, the port defaults to 4000. An endpoint with a path is a proxy's, and
+    /// keeps the default port of its scheme.
+    private static String url(String endpoint) {
+        try {
+            URI uri = new URI(endpoint.replaceFirst("/+$", ""));
+            if (endpoint.matches("https?://[^?#@]+") && uri.getHost() != null) {
+                boolean needsPort = uri.getPort() < 0 && uri.getRawPath().isEmpty();
+                return uri + (needsPort ? ":" + DEFAULT_PORT : "") + ConsoleProvider.PATH;
+            }
+        } catch (URISyntaxException e) {
+            // refused below
+        }
+        throw new UsageException(
+                "the endpoint is '" + endpoint + "'; it must be a URL such as " + DEFAULT_ENDPOINT);
+    }
+
+    /// An opener exits at once, but a browser keeps running: that also counts as success.
+    private static boolean open(String browser, String url) throws InterruptedException {
+        try {
+            Process process =
+                    new ProcessBuilder(browser, url)
+                            .redirectOutput(Redirect.DISCARD)
+                            .redirectError(Redirect.DISCARD)
+                            .start();
+            return !process.waitFor(3, TimeUnit.SECONDS) || process.exitValue() == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package concord.console;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.Concord;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.core.spi.OperationObserver;
+import concord.core.spi.OperatorPage;
+import concord.core.spi.Vitals;
+import java.io.IOException;
+import java.io.Writer;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// Keeps ten minutes of measurements and the latest events, and serves them at `/api/v1/vitals`. An
+/// operator who opens the console after an alert thus sees what led to it.
+final class Recorder implements Observer, OperatorPage {
+
+    private static final long INTERVAL_SECONDS = 2;
+
+    private final Recent<ObjectNode> samples = new Recent<>(300);
+    private final Recent<ObjectNode> events = new Recent<>(50);
+    private final Latencies operations = new Latencies();
+    private final Latencies commits = new Latencies();
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("concord-console").factory());
+    private final Host host;
+    private long sampledAtNanos = System.nanoTime();
+
+    Recorder(Host host) {
+        this.host = host;
+    }
+
+    @Override
+    public void serving(Concord concord) {
+        var _ =
+                timer.scheduleWithFixedDelay(
+                        () -> sample(concord.vitals()), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /// Ends a sampling interval. Runs on the timer thread only.
+    private void sample(Vitals vitals) {
+        long now = System.nanoTime();
+        Latencies.Summary traffic = operations.drain();
+        ObjectNode sample =
+                timestamped()
+                        .put("interval_ms", Math.max(1, (now - sampledAtNanos) / 1_000_000))
+                        .put("operations", traffic.count())
+                        .put("p50_us", traffic.p50Micros())
+                        .put("p99_us", traffic.p99Micros())
+                        .put("commit_p50_us", commits.drain().p50Micros())
+                        .put("keys", vitals.status().keys())
+                        .put("store_bytes", vitals.heldBytes())
+                        .put("store_max_bytes", vitals.storeMaxBytes())
+                        .put("history_bytes", vitals.historyBytes());
+        host.measure(sample);
+        samples.add(sample);
+        sampledAtNanos = now;
+    }
+
+    /// Any token may read the events, so causes and paths stay in the log.
+    @Override
+    public void on(Event event) {
+        switch (event) {
+            case Event.Committed committed -> commits.record(committed.nanos());
+            case Event.LeaderChanged(_, String leader, long term) ->
+                    events.add(event("leader_changed").put("leader", leader).put("term", term));
+            case Event.Opened _ -> events.add(event("started"));
+            case Event.SnapshotFailed _ -> events.add(event("snapshot_failed"));
+            case Event.BackupFailed _ -> events.add(event("backup_failed"));
+            case Event.BackupRestored _ -> events.add(event("backup_restored"));
+            case Event.DiskFull _ -> events.add(event("disk_full"));
+            case Event.DiskFreed _ -> events.add(event("disk_freed"));
+            case Event.Diverged _ -> events.add(event("diverged"));
+            default -> {}
+        }
+    }
+
+    private static ObjectNode event(String type) {
+        return timestamped().put("type", type);
+    }
+
+    private static ObjectNode timestamped() {
+        Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+        return JsonNodeFactory.instance.objectNode().put("time", now.toString());
+    }
+
+    @Override
+    public Optional<OperationObserver> operations() {
+        return Optional.of(new Traffic(operations));
+    }
+
+    @Override
+    public Optional<OperatorPage> page() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public String path() {
+        return "/api/v1/vitals";
+    }
+
+    @Override
+    public String mediaType(Optional<String> accepted) {
+        return "application/json";
+    }
+
+    @Override
+    public void write(Writer writer, String mediaType) throws IOException {
+        ObjectNode data = timestamped();
+        host.describe(data);
+        data.putArray("events").addAll(events.list());
+        data.putArray("samples").addAll(samples.list());
+        writer.write(data.objectNode().put("status", "ok").set("data", data).toString());
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,67 @@
+package concord.web;
+
+import concord.core.Concord;
+import concord.core.Key;
+import concord.core.auth.AccessRole;
+import concord.core.auth.AccessRoles;
+import concord.core.auth.Grant;
+import concord.core.auth.Permission;
+import concord.core.auth.Token;
+import concord.json.EntryJson;
+import concord.json.JsonOutput;
+import concord.web.http.Answer;
+import concord.web.http.Exchange;
+import concord.web.http.Route;
+import java.util.List;
+import java.util.Optional;
+
+/// Returns the caller's own token and grants, so that a client can offer only what is allowed.
+final class IdentityRoutes {
+
+    /// Unrestricted, because reading roles needs an admin. Only the caller's own are looked up.
+    private final AccessRoles roles;
+
+    IdentityRoutes(Concord concord) {
+        this.roles = concord.access().roles();
+    }
+
+    List<Route> routes() {
+        return List.of(Route.get("/whoami", this::whoami));
+    }
+
+    private Answer whoami(Exchange exchange) {
+        Optional<Token> token = exchange.access().token();
+        List<Grant> grants = token.map(this::grants).orElse(AccessRole.ADMIN.grants());
+        return Answer.ok(data -> {
+            token.ifPresentOrElse(
+                    it -> data.object("token", fields -> TokenRoutes.write(fields, it)),
+                    () -> data.nothing("token"));
+            data.objects("grants", grants, IdentityRoutes::write);
+        });
+    }
+
+    private List<Grant> grants(Token token) {
+        return token.roles().stream()
+                .flatMap(name -> role(name).stream())
+                .flatMap(role -> role.grants().stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Built-in roles need no read, so they also resolve while the cluster has no leader.
+    private Optional<AccessRole> role(String name) {
+        return AccessRole.BUILT_IN.stream()
+                .filter(role -> role.name().equals(name))
+                .findFirst()
+                .or(() -> roles.get(name));
+    }
+
+    private static void write(JsonOutput json, Grant grant) {
+        json.texts(
+                "permissions",
+                grant.permissions().stream().sorted().map(Permission::toString).toList());
+        Optional<Key> prefix = grant.prefix();
+        prefix.ifPresentOrElse(
+                key -> EntryJson.key(json, "prefix", key), () -> json.text("prefix", ""));
+    }
+}
