@@ -1,0 +1,58 @@
+// Requests for one key. Browsers and proxies rewrite paths such as `a/../b`, and `a/ttl` names
+// another route, so only plain keys go into a path. Others go into a query or a transaction.
+import {call, del, failure, get, post, put} from './http.js';
+
+export const isPlain = key =>
+  key.split('/').every(part => /^\w[\w.:@-]*$/.test(part)) && !/^bulk\b|\/(ttl|touch)$/.test(key);
+
+const txn = operation => post('/txn', {success: [operation]});
+
+export const putKey = (key, fields) =>
+  isPlain(key) ? put(`/kv/${key}`, fields) : txn({put: {key, ...fields}});
+
+export const deleteKey = (key, fields) =>
+  isPlain(key) ? del(`/kv/${key}`, fields) : txn({delete: {key, ...fields}});
+
+export const touchKey = (key, ttl) =>
+  isPlain(key) ? post(`/kv/${key}/touch`, {ttl}) : txn({touch: {key, ttl}});
+
+export function getKey(key, revision) {
+  const query = revision ? {revision} : {with_ttl: true};
+  return isPlain(key) ? get(`/kv/${key}`, query) : get('/kv', {prefix: key, limit: 1, ...query});
+}
+
+/** Sends a write. A transaction reports a failed condition in its body; this throws instead. */
+export async function write(request) {
+  const {responses} = await call(request);
+  if (responses && Object.values(responses[0])[0].outcome !== 'done') {
+    throw failure('CONDITION_FAILED', 'The key has changed meanwhile, so nothing was done.');
+  }
+}
+
+/** The entry, now or at a revision; null if the key is absent. */
+export async function read(key, revision, signal) {
+  try {
+    const data = await call(getKey(key, revision), signal);
+    const entry = data.entries ? data.entries[0] : {key, ...data};
+    return entry?.key === key ? entry : null;
+  } catch (error) {
+    if (error.code === 'NOT_FOUND') return null;
+    throw error;
+  }
+}
+
+/** Up to `limit` versions, from `entry` back to its creation or to the end of the history. */
+export async function history(entry, limit, signal) {
+  const versions = [entry];
+  try {
+    while (versions.length < limit && versions.at(-1).version > 1) {
+      const older = await read(entry.key, BigInt(versions.at(-1).revision) - 1n, signal);
+      if (!older) return {versions, compacted: true}; // an expired version is not readable
+      versions.push(older);
+    }
+    return {versions, more: versions.at(-1).version > 1};
+  } catch (error) {
+    if (error.code === 'COMPACTED') return {versions, compacted: true};
+    throw error;
+  }
+}

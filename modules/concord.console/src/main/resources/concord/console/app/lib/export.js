@@ -1,0 +1,58 @@
+// Entries as a table, as CSV and as JSON lines.
+import {fields, raw, stringify} from './json.js';
+
+/** Objects with more distinct fields than this stay in one column. */
+const MAX_COLUMNS = 40;
+
+/** Spreads the fields of object values over columns named by JSON Pointer. Cells are JSON text. */
+export function tabulate(entries) {
+  const whole = ({value}) => new Map(value === undefined ? [] : [['value', value]]);
+  const pointer = name => `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`;
+  const rows = entries.map(entry => {
+    const cells = [...fields(entry.value ?? '')].map(([name, text]) => [pointer(name), text]);
+    return cells.length ? new Map(cells) : whole(entry);
+  });
+  const columns = [...new Set(rows.flatMap(row => [...row.keys()]))];
+  return columns.length > MAX_COLUMNS
+    ? {columns: ['value'], rows: entries.map(whole)}
+    : {columns, rows};
+}
+
+/** Text that a spreadsheet would run as a formula gets a leading apostrophe. */
+function textCell(text = '') {
+  const safe = /^(\s*[=+\-@]|[\t\r\n])/.test(text) ? `'${text}` : text;
+  return `"${safe.replaceAll('"', '""')}"`;
+}
+
+function jsonCell(json = '') {
+  if (json.startsWith('"')) return textCell(JSON.parse(json));
+  return /^[{[]/.test(json) ? textCell(json) : json;
+}
+
+export function toCsv(entries) {
+  const {columns, rows} = tabulate(entries);
+  const labels = ['key', 'key_encoding', 'encoding'].filter(
+    name => name === 'key' || entries.some(entry => entry[name]),
+  );
+  const lines = entries.map((entry, at) => [
+    ...labels.map(name => textCell(entry[name])),
+    entry.revision,
+    ...columns.map(name => jsonCell(rows[at].get(name))),
+  ]);
+  const header = [...labels, 'revision', ...columns].map(textCell);
+  return [header, ...lines].map(cells => `${cells.join(',')}\r\n`).join('');
+}
+
+export function toJsonLines(entries) {
+  const line = ({key, key_encoding, encoding, ...json}) => {
+    const exact = Object.entries(json).map(([name, text]) => [name, raw(text)]);
+    return `${stringify({key, key_encoding, ...Object.fromEntries(exact), encoding})}\n`;
+  };
+  return entries.map(line).join('');
+}
+
+export function download(name, content) {
+  const href = URL.createObjectURL(new Blob([content], {type: 'application/octet-stream'}));
+  Object.assign(document.createElement('a'), {href, download: name}).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

@@ -1,0 +1,133 @@
+// Creating and editing a key. Both are conditional, so neither overwrites an unseen value.
+import {failure, put} from '../../api/http.js';
+import {isPlain, putKey, read, write} from '../../api/keys.js';
+import {textOf, toBase64, utf8} from '../../lib/bytes.js';
+import {pretty, raw} from '../../lib/json.js';
+import {html, useMemo, useState} from '../../lib/preact.js';
+import {go} from '../../lib/router.js';
+import {ActionDialog} from '../../ui/action.js';
+import {Field, Seconds, Select} from '../../ui/form.js';
+import {Diff, parentOf} from '../../ui/value.js';
+
+const FORMATS = {
+  json: 'JSON',
+  string: 'Text, stored as a JSON string',
+  text: 'Text, stored as raw bytes',
+  base64: 'Base64, stored as raw bytes',
+  jsonFile: 'Upload a JSON file',
+  file: 'Upload a file as raw bytes',
+};
+
+const base64 = text => ({value: JSON.stringify(text), encoding: 'base64'});
+
+/** For each format, turns the form into the `value` and `encoding` of an entry. */
+const CONTENTS = {
+  json: ({text}) => ({value: text}),
+  string: ({text}) => ({value: JSON.stringify(text)}),
+  text: ({text}) => base64(toBase64(utf8(text))),
+  base64: ({text}) => base64(btoa(atob(text))),
+  jsonFile: async ({file}) => ({value: await file.text()}),
+  file: async ({file}) => base64(toBase64(new Uint8Array(await file.arrayBuffer()))),
+};
+
+async function putRequest(key, values, options) {
+  if (values.format === 'file' && isPlain(key)) return put(`/kv/${key}`, values.file, options);
+  const {value, encoding} = await CONTENTS[values.format](values);
+  return putKey(key, {value: raw(value), encoding, ...options});
+}
+
+const lifetime = ({lease, ttl}) => (lease ? {lease: raw(lease)} : ttl ? {ttl: Number(ttl)} : {});
+
+/** A textarea drops carriage returns, so text that has them is edited as Base64. */
+function draftOf(entry) {
+  if (!entry.encoding) return {format: 'json', text: pretty(entry.value)};
+  const text = textOf(entry);
+  return text === undefined || text.includes('\r')
+    ? {format: 'base64', text: JSON.parse(entry.value)}
+    : {format: 'text', text};
+}
+
+function ValueFields({draft = {format: 'json'}}) {
+  const [format, setFormat] = useState(draft.format);
+  const isFile = format === 'file' || format === 'jsonFile';
+  return html`
+    <${Select} label="Format" name="format" options=${FORMATS} initial=${draft.format}
+      onChange=${event => setFormat(event.target.value)} />
+    ${isFile && html`<${Field} label="File" name="file" type="file" required />`}
+    <div hidden=${isFile}>
+      <${Field} label="Value" name="text" as="textarea" rows="9" defaultValue=${draft.text} />
+    </div>`;
+}
+
+export function CreateDialog({prefix}) {
+  function request(values) {
+    if (values.ttl && values.lease) throw new Error('Give a time to live or a lease, not both.');
+    return putRequest(values.key, values, {absent: true, ...lifetime(values)});
+  }
+
+  async function run(built, {key}) {
+    if (await read(key)) throw new Error('This key already exists. Open it to edit its value.');
+    await write(built);
+    go('keys', {prefix: parentOf(key), key});
+  }
+
+  return html`
+    <${ActionDialog} title="New key" confirm="Create" done="Key created" request=${request} run=${run}>
+      <${Field} label="Key" name="key" defaultValue=${prefix} required />
+      <${ValueFields} />
+      <div class="fields">
+        <${Seconds} label="Time to live in seconds" placeholder="unlimited" />
+        <${Field} label="Lease" name="lease" pattern="[1-9][0-9]*" placeholder="none" />
+      </div>
+    <//>`;
+}
+
+export function EditDialog({entry}) {
+  const {key} = entry;
+  const draft = useMemo(() => draftOf(entry), []);
+  // `seen` is the latest entry shown to the user, or null after a deletion.
+  const [{seen, mine}, setConflict] = useState({seen: entry});
+  const request = (values, base = seen) =>
+    putRequest(
+      key,
+      values,
+      base
+        ? {mod_revision: raw(base.revision), ...lifetime(base)}
+        : {absent: true, ...lifetime(entry)},
+    );
+
+  async function readUnchanged(values) {
+    const current = await read(key);
+    if (current?.revision === seen?.revision) return current;
+    setConflict({seen: current, mine: await CONTENTS[values.format](values)});
+    const change = current
+      ? 'changed this key meanwhile'
+      : 'deleted this key meanwhile, or it has expired';
+    throw failure('CONDITION_FAILED', `Somebody has ${change}. Nothing was saved.`);
+  }
+
+  // A put replaces the lifetime, so the remaining one is read just before it.
+  async function run(_, values) {
+    const current = await readUnchanged(values);
+    try {
+      await write(await request(values, current));
+    } catch (error) {
+      if (['CONDITION_FAILED', 'NOT_FOUND'].includes(error.code)) await readUnchanged(values);
+      throw error;
+    }
+  }
+
+  const comparison =
+    mine &&
+    seen &&
+    html`
+    <h3>Their revision ${seen.revision} (−) and your value (+)</h3>
+    <${Diff} before=${seen} after=${mine} />`;
+  return html`
+    <${ActionDialog} title=${html`Edit <code>${key}</code>`} danger=${mine} done="Key saved"
+      confirm=${!mine ? 'Save' : seen ? 'Overwrite' : 'Create again'} request=${request} run=${run}>
+      <${ValueFields} draft=${draft} />
+      ${(entry.lease || entry.ttl) && html`<small>The key keeps its ${entry.lease ? 'lease' : 'time left'}.</small>`}
+      ${comparison}
+    <//>`;
+}

@@ -1,0 +1,92 @@
+// The key space as folders, beside the selected key.
+import {get, post} from '../../api/http.js';
+import {usePages} from '../../lib/hooks.js';
+import {html} from '../../lib/preact.js';
+import {go, link} from '../../lib/router.js';
+import {useSession} from '../../session.js';
+import {Curl, open} from '../../ui/action.js';
+import {Field, Form} from '../../ui/form.js';
+import {Badge, Card, Empty, Icon, Loaded, Page, Pager} from '../../ui/layout.js';
+import {Countdown, KeyLink, parentOf} from '../../ui/value.js';
+import {Detail} from './detail.js';
+import {CreateDialog} from './editor.js';
+
+const PAGE_SIZE = 50;
+
+export default function Keys({params: {prefix = '', pattern = '', key}}) {
+  const {may, maySomewhere, prefixes} = useSession();
+  const start = may('write', prefix) ? prefix : prefixes('write')[0];
+  const create = () => open(html`<${CreateDialog} prefix=${start} />`);
+  const actions =
+    maySomewhere('write') && html`<button class="primary" onClick=${create}>New key</button>`;
+  const listing = may('read', prefix)
+    ? html`<${Listing} prefix=${prefix} pattern=${pattern} selected=${key} />`
+    : html`
+        <p class="muted">Your token can read these prefixes:</p>
+        <ul class="tree">${prefixes('read').map(it => folderItem(it, it))}</ul>`;
+  const detail = key
+    ? html`<${Detail} key=${key} name=${key} back=${link('keys', {prefix, pattern})} />`
+    : html`<${Card}><${Empty}>Select a key to see its value and history.<//><//>`;
+  return html`
+    <${Page} title="Keys" about="Folders are key prefixes that end in a slash or a colon." actions=${actions}>
+      <div class="browser ${key ? 'selected' : ''}">
+        <${Card}>
+          <${Form} key=${prefix} class="fields" role="search" onSubmit=${it => go('keys', it)}>
+            <${Field} label="Prefix" name="prefix" defaultValue=${prefix} />
+            <${Field} label="Pattern" name="pattern" defaultValue=${pattern} placeholder="RE2 regex" />
+            <button>Search</button>
+          <//>
+          <${Breadcrumbs} prefix=${prefix} />
+          ${listing}
+        <//>
+        <div class="stack">${detail}</div>
+      </div>
+    <//>`;
+}
+
+function Breadcrumbs({prefix}) {
+  const parts = prefix.match(/[^/:]*[/:]|[^/:]+/g) ?? [];
+  const crumb = (part, at) => html`
+    <a href=${link('keys', {prefix: parts.slice(0, at + 1).join('')})}><code>${part}</code></a>`;
+  return html`
+    <nav class="crumbs" aria-label="Folder"><a href=${link('keys')}>All keys</a>${parts.map(crumb)}</nav>`;
+}
+
+const folderItem = (prefix, name) => html`
+  <li><a href=${link('keys', {prefix})}><${Icon} name="folder" /><code>${name}</code></a></li>`;
+
+function Listing({prefix, pattern, selected}) {
+  const pages = usePages(cursor =>
+    pattern
+      ? post('/query', {
+          prefix: prefix || undefined,
+          pattern,
+          keys_only: true,
+          limit: PAGE_SIZE,
+          cursor,
+        })
+      : get('/folders', {prefix, delimiters: '/:', limit: PAGE_SIZE, cursor}),
+  );
+  const nameOf = key => key.slice(parentOf(prefix).length) || key;
+  const item = child => {
+    if (typeof child === 'string') return folderItem(child, nameOf(child));
+    if (child.key_encoding) return html`<li><${KeyLink} of=${child} /></li>`;
+    const {key, lease, ttl} = child;
+    const lifetime = lease ? 'leased' : ttl && html`<${Countdown} of=${child} />`;
+    return html`
+      <li>
+        <a href=${link('keys', {prefix, pattern, key})} aria-current=${key === selected}>
+          <${Icon} name="file" /><code>${nameOf(key)}</code>
+          ${lifetime && html`<${Badge}>${lifetime}<//>`}
+        </a>
+      </li>`;
+  };
+  const view = ({folders = [], entries}) =>
+    folders.length + entries.length > 0
+      ? html`<ul class="tree">${[...folders, ...entries].map(item)}</ul>`
+      : html`<${Empty}>${prefix || pattern ? 'No keys match.' : 'The store is empty.'}<//>`;
+  return html`
+    <${Loaded} state=${pages} view=${view} />
+    <${Pager} pages=${pages} />
+    <${Curl} request=${pages.request} />`;
+}

@@ -1,0 +1,80 @@
+// The holders and waiters of locks, elections and semaphores.
+import {call, get} from '../../api/http.js';
+import {KINDS, placesOf, since} from '../../api/locks.js';
+import {textOf} from '../../lib/bytes.js';
+import {dateTime, NONE, shorten} from '../../lib/format.js';
+import {useLoad} from '../../lib/hooks.js';
+import {html} from '../../lib/preact.js';
+import {POLL_MS, useSession} from '../../session.js';
+import {Badge, Card, LoadedTable, Notice, Page} from '../../ui/layout.js';
+import {LeaseDetail, leaseLink, Leases, Revoke} from './leases.js';
+
+const MAX_KEYS = 500;
+const MODES = {r: ' (read)', w: ' (write)', '': ''};
+
+async function load(prefixes, signal) {
+  const lists = await Promise.all(
+    prefixes.map(prefix => call(get('/kv', {prefix, limit: MAX_KEYS}), signal)),
+  );
+  return {
+    places: lists.flatMap(list => placesOf(list.entries)),
+    isCut: lists.some(list => list.next_cursor),
+  };
+}
+
+/** The parts of the recipes' key space that the token can read, without overlaps. */
+function readable({may, prefixes}) {
+  const outermost = prefixes('read').filter(prefix => !may('read', prefix.slice(0, -1)));
+  return Object.keys(KINDS).flatMap(root =>
+    may('read', root) ? root : outermost.filter(prefix => prefix.startsWith(root)),
+  );
+}
+
+export default function Locks({params}) {
+  const session = useSession();
+  const prefixes = readable(session);
+  const state = useLoad(signal => load(prefixes, signal), [prefixes.join()], POLL_MS);
+  const columns = {
+    Name: place => html`<code>${place.name}</code>`,
+    Kind: place => place.kind + MODES[place.mode],
+    State: stateOf,
+    Client: place =>
+      place.value === 'null' ? NONE : html`<code>${shorten(textOf(place) ?? '')}</code>`,
+    Since: place => html`<${Since} place=${place} />`,
+    'Fencing token': place => place.create_revision,
+    Lease: place => leaseLink(place.lease),
+    Actions:
+      session.maySomewhere('delete') &&
+      (place => session.may('delete', place.key) && html`<${Revoke} id=${place.lease} />`),
+  };
+  return html`
+    <${Page} title="Locks and leases" about="Each holder and waiter has a lease. Revoking it frees its place.">
+      ${params.lease && html`<${LeaseDetail} key=${params.lease} id=${params.lease} />`}
+      <${Card} title="Locks">
+        <${LoadedTable} label="Locks" state=${state} list="places" columns=${columns} id="key"
+          empty=${prefixes.length ? 'No lock is held.' : 'Your token cannot read any locks.'} />
+        ${state.data?.isCut && html`<${Notice}>Only the first ${MAX_KEYS} of each kind are shown.<//>`}
+      <//>
+      <${Leases} />
+    <//>`;
+}
+
+function stateOf({ahead, kind}) {
+  if (ahead === 0) return html`<${Badge} tone="good">holds<//>`;
+  // Only the clients know how many permits a semaphore has.
+  if (kind === 'Semaphore') return html`<${Badge}>position ${ahead + 1}<//>`;
+  return html`<${Badge} tone="warn">waits behind ${ahead}<//>`;
+}
+
+/** Replays run one at a time, because a browser opens only six connections to a server. */
+let lastReplay = Promise.resolve();
+
+function Since({place}) {
+  function replay(signal) {
+    const time = lastReplay.then(() => since(place, signal));
+    lastReplay = time.catch(() => {});
+    return time;
+  }
+  const {data, error} = useLoad(replay, [place.create_revision, place.ahead === 0]);
+  return data ? dateTime(data) : error?.code === 'COMPACTED' ? 'before the retained history' : NONE;
+}

@@ -1,0 +1,67 @@
+// Membership and leadership.
+import {del, get, post} from '../api/http.js';
+import {html} from '../lib/preact.js';
+import {useSession} from '../session.js';
+import {Action} from '../ui/action.js';
+import {Field, TypeToConfirm} from '../ui/form.js';
+import {Card, Facts, Notice, Page, Table} from '../ui/layout.js';
+import {MemberTable} from '../ui/members.js';
+
+export default function Members() {
+  const {status, members, isAdmin} = useSession();
+  const hasNetwork = members.some(member => member.address);
+  const actions = ({id, role, lag_entries}) => html`
+    ${role === 'follower' && lag_entries !== null && html`<${Transfer} id=${id} />`}
+    <${Remove} id=${id} isThis=${id === status.node} />`;
+  const facts = {
+    Role: status.role,
+    Term: status.term,
+    'Commit index': status.commit_index,
+    'Applied index': status.applied_index,
+    Revision: status.revision,
+  };
+  return html`
+    <${Page} title="Members" about="Writes need a majority: three members survive one failure, five survive two."
+      actions=${isAdmin && hasNetwork && html`<${Compare} /><${Add} />`}>
+      <${Card}><${MemberTable} actions=${isAdmin && members.length > 1 && actions} /><//>
+      <${Card} title="Raft state of ${status.node}"><${Facts} items=${facts} /><//>
+    <//>`;
+}
+
+const Add = () => html`
+  <${Action} label="Add member" primary done="Member added"
+    request=${values => post('/cluster/members', values)}>
+    <p>
+      First start the new member with an empty data directory, and with itself and the existing
+      members in cluster.members. Catching up can take minutes.
+    </p>
+    <${Field} label="Id" name="id" hint="Its node.id." required />
+    <${Field} label="Raft address" name="address" placeholder="host:port" required />
+  <//>`;
+
+const Transfer = ({id}) => html`
+  <${Action} label="Make leader" title="Make ${id} the leader?" done="Leadership transferred"
+    request=${() => post('/cluster/leader', {id})}>
+    <p>Writes pause briefly during the transfer.</p>
+  <//>`;
+
+const Remove = ({id, isThis}) => html`
+  <${Action} label="Remove" title="Remove ${id} from the cluster?" danger done="Member removed"
+    request=${() => del('/cluster/members', {id})}>
+    <p>The member stops voting and serving, and the cluster may tolerate fewer failures.</p>
+    ${isThis && html`<${Notice} tone="warn">This console is served by ${id} and will stop working.<//>`}
+    <${TypeToConfirm} word="remove" />
+  <//>`;
+
+function Compare() {
+  const result = ({index, hashes, agree}) => html`
+    <${Notice} tone=${agree ? 'good' : 'bad'}>
+      The states ${agree ? 'agree' : 'differ'} at log index ${index}.
+    <//>
+    <${Table} label="Hashes" rows=${Object.keys(hashes)} empty="There is nothing to compare."
+      columns=${{Member: id => id, 'SHA-256': id => html`<code>${hashes[id]}</code>`}} />`;
+  return html`
+    <${Action} label="Compare states" request=${() => get('/cluster/states')} result=${result}>
+      <p>Every member hashes its whole state. A member that differs from the majority is stopped.</p>
+    <//>`;
+}

@@ -1,0 +1,146 @@
+// The checks of `concord doctor` that a running member can answer, with the same thresholds, and
+// checks of its recent history.
+import {count, dateTime, micros, size} from '../../lib/format.js';
+
+const FAR_BEHIND_ENTRIES = 1000;
+const CLOCKS_APART_MS = 500;
+const EXPIRES_SOON_MS = 30 * 86_400_000;
+const SLOW_COMMIT_US = 100_000;
+const RECENT_MS = 10 * 60_000;
+const SEE_LOG = "See the member's log for the cause.";
+
+export const EVENTS = {
+  started: {text: 'This member started.'},
+  leader_changed: {text: 'The leader changed.'},
+  snapshot_failed: {text: 'A snapshot failed.', isFailure: true},
+  backup_failed: {text: 'A backup failed.', isFailure: true},
+  diverged: {text: "The members' states differ.", isFailure: true},
+  backup_restored: {text: 'A backup was restored.'},
+  disk_full: {text: 'The disk filled up, and writes stopped.'},
+  disk_freed: {text: 'The disk has space again.'},
+};
+
+const good = text => ({tone: 'good', text});
+const warn = (text, advice) => ({tone: 'warn', text, advice});
+const bad = (text, advice) => ({tone: 'bad', text, advice});
+
+/** The findings, worst first. `status` is undefined if the member does not respond. */
+export function findings(status, vitals) {
+  const checks = {
+    Server: server(status),
+    Leader: status && leader(status),
+    Quorum: status?.members && quorum(status.members),
+    Lag: status?.members && lag(status.members),
+    ...(status && vitals?.samples.length && ofVitals(vitals)),
+  };
+  const found = Object.entries(checks).map(([check, finding]) => ({check, ...finding}));
+  return ['bad', 'warn', 'good'].flatMap(tone => found.filter(finding => finding.tone === tone));
+}
+
+function ofVitals(vitals) {
+  const now = Date.parse(vitals.time);
+  const recent = vitals.events.filter(event => now - Date.parse(event.time) < RECENT_MS);
+  const failure = recent.map(event => EVENTS[event.type]).findLast(kind => kind.isFailure);
+  const certificates = Object.entries(vitals.certificates).map(([name, expiry]) => [
+    name,
+    certificate(name, expiry, now),
+  ]);
+  return {
+    Elections: elections(recent),
+    Failures: failure && warn(failure.text, SEE_LOG),
+    Commits: commits(vitals.samples),
+    Memory: memory(vitals.samples.at(-1)),
+    Disk: disk(vitals.samples.at(-1).disk_free_bytes, vitals),
+    Clock: clocks(vitals.skewMs),
+    ...Object.fromEntries(certificates),
+  };
+}
+
+function server(status) {
+  if (!status)
+    return bad('The status is unknown.', "Check the member, or open another member's console.");
+  if (status.ready) return good(`${status.node} serves reads and writes.`);
+  return bad(`${status.node} is not serving: ${status.problem}.`, SEE_LOG);
+}
+
+function leader({leader, term, members}) {
+  if (leader && members) return good(`${leader} leads in term ${term}.`);
+  return bad(
+    leader ? `The leader ${leader} does not respond.` : 'There is no leader.',
+    "Start the missing members. If a majority is lost for good, see 'concord cluster recover --help'.",
+  );
+}
+
+function quorum(members) {
+  const voters = members.filter(member => member.role !== 'learner');
+  const silent = voters.filter(member => member.lag_entries === null).map(member => member.id);
+  const responding = voters.length - silent.length;
+  const spare = responding - Math.floor(voters.length / 2) - 1;
+  const text = `${responding} of ${voters.length} voters respond`;
+  const advice = `Start ${silent.join(', ')}, or use 'concord cluster replace'.`;
+  if (spare < 0) return bad(`${text}; writes have stopped.`, advice);
+  if (silent.length) return warn(`${text}; ${spare || 'no'} more may fail.`, advice);
+  return good(
+    voters.length === 1
+      ? 'One member, without redundancy.'
+      : `${text}; ${spare || 'none'} may fail.`,
+  );
+}
+
+function lag(members) {
+  const [{id, lag_entries: most}] = members.toSorted((a, b) => b.lag_entries - a.lag_entries);
+  if (!most) return good('No responding member is behind.');
+  const text = `${id} is ${count(most, 'entry', 'entries')} behind.`;
+  return most > FAR_BEHIND_ENTRIES
+    ? warn(text, 'If the lag grows, check its disk, CPU and network.')
+    : good(text);
+}
+
+function elections(recent) {
+  const changes = recent.filter(event => event.leader).length;
+  const advice = 'Check the network between the members, and their CPU and disk load.';
+  return changes > 3 && warn(`The leader changed ${changes} times in 10 minutes.`, advice);
+}
+
+/** Needs several samples, because the first commits after a start are always slow. */
+function commits(samples) {
+  const medians = samples.slice(-30).flatMap(sample => sample.commit_p50_us ?? []);
+  if (medians.length < 5) return undefined;
+  const typical = medians.sort((a, b) => a - b)[medians.length >> 1];
+  const text = `A typical commit takes ${micros(typical)}.`;
+  const advice = 'Put data.dir on a dedicated SSD, and check the network between the members.';
+  return typical > SLOW_COMMIT_US ? warn(text, advice) : good(text);
+}
+
+function memory({store_bytes: used, store_max_bytes: limit}) {
+  if (!limit) return undefined;
+  const text = `The store uses ${Math.floor((100 * used) / limit)} % of its limit.`;
+  return used > 0.9 * limit
+    ? warn(text, 'Delete keys, or give every member a larger heap.')
+    : good(text);
+}
+
+function disk(free, {disk_reserve_bytes: reserve, log_max_bytes: log}) {
+  if (free === null) return undefined;
+  const text = `${size(free)} of disk space is free`;
+  const advice = 'Free some space, or move data.dir to a larger disk.';
+  if (free < reserve) return bad(`${text}; writes are refused.`, advice);
+  if (free < reserve + 2 * log) return warn(`${text}; the log may need ${size(2 * log)}.`, advice);
+  return good(`${text}.`);
+}
+
+function clocks(skewMs) {
+  if (skewMs <= CLOCKS_APART_MS) return good("Agrees with this browser's clock.");
+  const text = `The member's clock and this browser's differ by ${micros(skewMs * 1000)}.`;
+  return warn(text, 'Synchronise both with NTP.');
+}
+
+function certificate(name, expiry, now) {
+  if (!expiry)
+    return warn(`The expiry of ${name} is unknown.`, "Check the file with 'concord doctor'.");
+  const left = Date.parse(expiry) - now;
+  const advice = 'Replace the certificate; no restart is needed.';
+  if (left < 0) return bad(`${name} expired on ${dateTime(expiry)}.`, advice);
+  const text = `${name} expires on ${dateTime(expiry)}.`;
+  return left < EXPIRES_SOON_MS ? warn(text, advice) : good(text);
+}

@@ -1,0 +1,28 @@
+// A query plan in words.
+
+export const OPERATORS = {
+  '=': 'equals',
+  '!=': 'differs from',
+  '<': 'is less than',
+  '<=': 'is at most',
+  '>': 'is greater than',
+  '>=': 'is at least',
+  in: 'is in the array',
+  exists: 'exists',
+  'starts-with': 'starts with',
+  contains: 'contains',
+};
+
+function inWords({and, or, not, field, op, value = ''}) {
+  if (not) return `not (${inWords(not)})`;
+  if (and || or) return `(${(and ?? or).map(inWords).join(and ? ' and ' : ' or ')})`;
+  return `${field || 'the value'} ${OPERATORS[op]} ${value}`.trim();
+}
+
+export function describe({index, predicate, range: {from, to, to_inclusive}}, hasCondition) {
+  const bound = (word, key) => (key ? ` ${word} “${key.key ?? key}”` : '');
+  const keys = `all keys${bound('from', from)}${bound(to_inclusive ? 'through' : 'up to', to)}`;
+  if (index)
+    return `Uses the index ${index} to find entries where ${inWords(predicate)}, among ${keys}.`;
+  return `Scans ${keys}${hasCondition ? ' and tests each value; no index applies' : ''}.`;
+}

@@ -1,0 +1,45 @@
+// The state that all pages share: the member's status and the caller's permissions.
+import {call, get} from './api/http.js';
+import {useCall, useLoad} from './lib/hooks.js';
+import {createContext, useContext, useRef} from './lib/preact.js';
+
+export const POLL_MS = 2000;
+
+/** A frozen member keeps its connections open, so only a time limit detects it. */
+const STATUS_TIMEOUT_MS = 10_000;
+
+export const Session = createContext();
+export const useSession = () => useContext(Session);
+
+export function useSessionState() {
+  const status = useLoad(
+    () => call(get('/status'), AbortSignal.timeout(STATUS_TIMEOUT_MS)),
+    [],
+    POLL_MS,
+  );
+  const identity = useCall(get('/whoami'), 5 * POLL_MS);
+  // Only a leader reports the members, so the last list is kept for the time without one.
+  const members = useRef([]);
+  members.current = status.data?.members ?? members.current;
+  return {
+    status: status.data,
+    error: status.error,
+    members: members.current,
+    identity,
+    ...permissions(identity.data?.grants ?? []),
+  };
+}
+
+/** Decides which actions are offered. The server still checks every request. */
+function permissions(grants) {
+  const prefixes = permission => {
+    const all = grants
+      .filter(grant => !grant.prefix_encoding)
+      .filter(grant => grant.permissions.some(it => it === permission || it === 'admin'))
+      .map(grant => grant.prefix);
+    return [...new Set(all)].sort();
+  };
+  const may = (permission, key) => prefixes(permission).some(prefix => key.startsWith(prefix));
+  const maySomewhere = permission => prefixes(permission).length > 0;
+  return {prefixes, may, maySomewhere, isAdmin: may('admin', '')};
+}

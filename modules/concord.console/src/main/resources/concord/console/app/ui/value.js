@@ -1,0 +1,74 @@
+// Keys, values and lifetimes. Stored data only ever becomes text nodes.
+import {bytesOf, hexDump, readable, textOf} from '../lib/bytes.js';
+import {diff} from '../lib/diff.js';
+import {duration, shorten, size} from '../lib/format.js';
+import {indented} from '../lib/json.js';
+import {html, useEffect, useMemo, useState} from '../lib/preact.js';
+import {link} from '../lib/router.js';
+import {Switch} from './form.js';
+import {Badge, Notice} from './layout.js';
+
+/** Longer values are cut, to keep the page responsive. */
+const MAX_SHOWN = 100_000;
+
+export const parentOf = key => key.match(/^.*[/:]/s)?.[0] ?? '';
+
+/** `of` is a key or an entry. HTTP cannot address a binary key, so that gets no link. */
+export function KeyLink({of}) {
+  if (of.key_encoding) return html`<code>${of.key}</code> <${Badge}>binary key<//>`;
+  const key = of.key ?? of;
+  return html`<a href=${link('keys', {prefix: parentOf(key), key})}><code>${key}</code></a>`;
+}
+
+function coloured(json) {
+  return indented(json).map((token, at, tokens) => {
+    if (!/^["\w-]/.test(token)) return token;
+    const kind = tokens[at + 1] === ': ' ? 'name' : token[0] === '"' ? 'string' : 'literal';
+    return html`<span class="json-${kind}">${token}</span>`;
+  });
+}
+
+export function Value({entry}) {
+  const {value, encoding} = entry;
+  const [chosen, choose] = useState();
+  const [bytes, text] = useMemo(() => [bytesOf(entry), textOf(entry)], [value, encoding]);
+  const isLong = bytes.length > MAX_SHOWN;
+  const views = {
+    ...(!encoding && !isLong && {JSON: () => coloured(value)}),
+    ...(text !== undefined && {Text: () => shorten(text, MAX_SHOWN)}),
+    Bytes: () => hexDump(bytes.subarray(0, MAX_SHOWN)),
+  };
+  const options = Object.keys(views);
+  const view = options.includes(chosen) ? chosen : options[0];
+  const content = useMemo(views[view], [view, bytes]);
+  return html`
+    <div class="heading">
+      <${Switch} label="Show the value as" options=${options} value=${view} onChange=${choose} />
+      <span class="muted">${encoding ? 'Raw bytes' : 'JSON'}, ${size(bytes.length)}</span>
+    </div>
+    <pre class="value ${view.toLowerCase()}" tabindex="0">${content}</pre>
+    ${isLong && html`<${Notice}>Only the beginning is shown. Download the value to see all of it.<//>`}`;
+}
+
+export const Diff = ({before, after}) => useMemo(() => compared(before, after), [before, after]);
+
+function compared(before, after) {
+  if (Math.max(before.value.length, after.value.length) > MAX_SHOWN) {
+    return html`<${Notice}>These values are too large to compare here.<//>`;
+  }
+  const tags = {'-': 'del', '+': 'ins', ' ': 'span'};
+  const row = ({sign, line}) => html`<${tags[sign]}>${sign} ${line}<//>`;
+  return html`<pre class="diff" tabindex="0">${diff(readable(before), readable(after)).map(row)}</pre>`;
+}
+
+/** Counts down the `ttl` of an entry or lease from the moment it was loaded. */
+export function Countdown({of}) {
+  const loadedAt = useMemo(() => Date.now(), [of]);
+  const [, tick] = useState();
+  useEffect(() => {
+    const timer = setInterval(() => tick({}), 500);
+    return () => clearInterval(timer);
+  }, []);
+  const left = of.ttl - Math.floor((Date.now() - loadedAt) / 1000);
+  return html`<span role="timer">${left > 0 ? duration(left) : 'elapsed'}</span>`;
+}
