@@ -1,15 +1,15 @@
 import org.jspecify.annotations.NullMarked;
 
-/// The store and its API: what an application imports to coordinate.
+/// The store and its API. Start with the package [concord.core].
 ///
-/// Core knows no network and no disk. It holds the pure state machine, validates what callers ask
-/// and drives whatever [concord.core.spi.Engine] is linked beside it.
+/// This module contains the deterministic state machine and validates requests. It leaves
+/// replication and persistence to the linked [concord.core.spi.Engine].
 ///
-/// @uses concord.core.spi.EngineProvider the durable engine, `concord.raft` in every normal image
-/// @uses concord.core.spi.EndpointProvider the servers that a launcher starts over a store
-/// @uses concord.core.spi.ObserverProvider metrics, traces and audit, where they are linked
+/// @uses concord.core.spi.EngineProvider the durable engine, normally `concord.raft`
+/// @uses concord.core.spi.EndpointProvider the servers that a launcher starts for a store
+/// @uses concord.core.spi.ObserverProvider metrics, tracing and auditing, if linked
 @NullMarked
-@SuppressWarnings("module") // those that it is open to come later
+@SuppressWarnings("module") // the targets of qualified exports are compiled later
 module concord.core {
     requires transitive com.fasterxml.jackson.databind; // Value.json() hands out its tree model
     requires com.fasterxml.jackson.core; // values are checked and minified by its streaming parser

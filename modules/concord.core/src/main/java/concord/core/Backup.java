@@ -3,20 +3,21 @@ package concord.core;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The file of a backup, and what it says of itself.
+/// The metadata of a backup file.
 ///
-/// @param name of the file: `concord_backup_20260131T235959Z.backup`
-/// @param bytes its size
-/// @param createdAt when it was made, by the clock of the member that made it
+/// @param name the file name, such as `concord_backup_20260131T235959Z.backup`
+/// @param bytes the file size
+/// @param createdAt the creation time, by the clock of the member that created it
 /// @param cluster the name of the cluster
-/// @param node the member that made it
-/// @param release of Concord that made it
-/// @param revision at which the whole store is in it
-/// @param logTime log time at that revision
-/// @param keys how many keys there are
-/// @param stateHash the hash of what is in it, in hexadecimal digits: equal for the backup of a
-///   store and of one that was restored from that
-/// @param problem why it is no use, where that is seen at first sight; the rest is empty then
+/// @param node the member that created it
+/// @param release the version of Concord that created it
+/// @param revision the revision of the store that it contains
+/// @param logTime the log time of that revision
+/// @param keys the number of keys
+/// @param stateHash the hash of its content, in hexadecimal; a backup of a store that was restored
+///     from this backup has the same hash
+/// @param problem why the file is unusable, if that is evident without reading all of it; the
+///     components that describe its content are then empty
 public record Backup(
         String name,
         long bytes,
@@ -30,17 +31,17 @@ public record Backup(
         String stateHash,
         Optional<String> problem) {
 
-    /// The same in a file of another name.
+    /// Returns a copy with a different file name.
     public Backup named(String other) {
         return new Backup(
                 other, bytes, createdAt, cluster, node, release, revision, logTime, keys, stateHash,
                 problem);
     }
 
-    /// A file of such a name that is none.
+    /// Describes a file that is named like a backup but cannot be read as one.
     ///
-    /// @param foundAt when it was changed last
-    /// @param problem what is wrong with it
+    /// @param foundAt the last-modified time of the file
+    /// @param problem why it cannot be read
     public static Backup unreadable(String name, long bytes, Instant foundAt, String problem) {
         return new Backup(
                 name, bytes, foundAt, "", "", "", 0, Instant.EPOCH, 0, "", Optional.of(problem));

@@ -2,17 +2,17 @@ package concord.core;
 
 import java.io.InputStream;
 
-/// A new backup that is not kept, and its file as long as this is open. Nobody's memory is held by
-/// it, however slowly it is read.
+/// A temporary backup whose file exists until the download is closed. A slow reader retains no
+/// memory in the store.
 public interface BackupDownload extends AutoCloseable {
 
-    /// What it is, with the name that the file would have.
+    /// Returns the metadata, with the name that a stored backup would have.
     Backup backup();
 
-    /// The file, to be read once.
+    /// Returns the content of the file, which can be read once.
     InputStream stream();
 
-    /// Forgets the file. A second call does nothing.
+    /// Discards the file. Idempotent.
     @Override
     void close();
 }

@@ -10,33 +10,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Backups of the whole store, and their restore.
+/// Creates, verifies and restores backups of the whole store.
 ///
-/// A backup is one file that holds the store as it is at one revision, taken while writes go on:
-/// entries, leases, indexes, tokens and roles. A member keeps backups in its own `backup.dir`.
+/// A backup is a single file with the entries, leases, indexes, tokens and roles at one revision.
+/// Creating one does not block writes. Each member stores its backups in its own `backup.dir`.
 ///
-/// A restore goes through the log and replaces the state of all members at once, or changes
-/// nothing. Every revision from before is compacted then, so watches end with `COMPACTED` and say
-/// where to go on.
+/// A restore is replicated through the log and is atomic: it replaces the state of all members or
+/// changes nothing. It compacts all earlier revisions, so watches end with `COMPACTED` and report
+/// the revision to resume from.
 public interface Backups {
 
-    /// Makes a backup and keeps it in the member's `backup.dir`.
+    /// Creates a backup in the member's `backup.dir`.
     ///
-    /// @throws ConcordException.Unavailable when it cannot be written, or the cluster has no
-    ///   majority
+    /// @throws ConcordException.Unavailable if it cannot be written, or the cluster has no quorum
     Backup create();
 
-    /// Makes a backup to be read. It is written beside the kept ones first, and removed when this
-    /// is closed, so that a slow reader holds nothing up.
+    /// Creates a temporary backup for download. It is first written to `backup.dir`, so that a slow
+    /// reader does not hold up the store, and is deleted when the download is closed.
     ///
-    /// @throws ConcordException.Unavailable when it cannot be written, or the cluster has no
-    ///   majority
+    /// @throws ConcordException.Unavailable if it cannot be written, or the cluster has no quorum
     BackupDownload download();
 
-    /// Makes a backup and writes it to a stream, which is left open.
+    /// Writes a new backup to a stream, which is left open.
     ///
-    /// @return with the name that the file would have
-    /// @throws ConcordException.Unavailable when it cannot be written
+    /// @return the metadata, with the name that a stored backup would have
+    /// @throws ConcordException.Unavailable if it cannot be written
     default Backup create(OutputStream target) {
         try (BackupDownload download = download()) {
             download.stream().transferTo(target);
@@ -47,35 +45,35 @@ public interface Backups {
         }
     }
 
-    /// Makes a backup and writes it to a file of its name in a directory of this process's, which
-    /// is made when it is missing. The file is durable, or not there; it has the name of one of the
-    /// next seconds where there is one of this name.
+    /// Writes a new backup to a local directory, which is created if missing. The file is either
+    /// complete and durable or absent. If its name is taken, the timestamp in the name is advanced
+    /// to a free second.
     ///
-    /// @return with the name that the file has
-    /// @throws ConcordException.Unavailable when it cannot be written
+    /// @return the metadata, with the actual file name
+    /// @throws ConcordException.Unavailable if it cannot be written
     default Backup create(Path directory) {
         return new BackupDirectory(directory).receive(this::create);
     }
 
-    /// The backups that the member keeps, the newest first. Looks at heads alone.
+    /// Returns the member's stored backups, newest first. Reads only their metadata.
     List<Backup> list();
 
-    /// Reads all of a kept backup and checks its sums.
+    /// Reads a stored backup in full and verifies its checksums.
     ///
-    /// @throws ConcordException.NotFound when there is none of this name
-    /// @throws ConcordException.InvalidRequest when it is damaged, with what is wrong
+    /// @throws ConcordException.NotFound if there is no such backup
+    /// @throws ConcordException.InvalidRequest if it is damaged
     Backup verify(String name);
 
-    /// Reads all of a backup and checks its sums.
+    /// Reads a backup from a stream and verifies its checksums.
     ///
-    /// @param file is read to its end and left open
-    /// @throws ConcordException.InvalidRequest when it is damaged, with what is wrong
+    /// @param file the backup; read to the end and left open
+    /// @throws ConcordException.InvalidRequest if it is damaged
     Backup verify(InputStream file);
 
-    /// Reads all of a backup in a file of this process's and checks its sums.
+    /// Reads a local backup file in full and verifies its checksums.
     ///
-    /// @throws ConcordException.NotFound when there is no such file
-    /// @throws ConcordException.InvalidRequest when it is damaged, with what is wrong
+    /// @throws ConcordException.NotFound if there is no such file
+    /// @throws ConcordException.InvalidRequest if it is damaged
     default Backup verify(Path file) {
         try (InputStream in = open(file)) {
             return verify(in);
@@ -84,26 +82,26 @@ public interface Backups {
         }
     }
 
-    /// Replaces the whole store by a backup that this member keeps.
+    /// Replaces the whole store with a backup stored on this member.
     ///
-    /// @throws ConcordException.NotFound when there is none of this name
-    /// @throws ConcordException.InvalidRequest when it is damaged; nothing was changed
-    /// @throws ConcordException.ConditionFailed when another restore is under way
+    /// @throws ConcordException.NotFound if there is no such backup
+    /// @throws ConcordException.InvalidRequest if it is damaged; nothing was changed
+    /// @throws ConcordException.ConditionFailed if another restore is in progress
     Restored restore(String name);
 
-    /// Replaces the whole store by a backup, which is read and checked to its end before anything
-    /// is changed.
+    /// Replaces the whole store with a backup, which is read and verified in full before anything
+    /// changes.
     ///
-    /// @param file is left open
-    /// @throws ConcordException.InvalidRequest when it is damaged; nothing was changed
-    /// @throws ConcordException.ConditionFailed when another restore is under way
+    /// @param file the backup; left open
+    /// @throws ConcordException.InvalidRequest if it is damaged; nothing was changed
+    /// @throws ConcordException.ConditionFailed if another restore is in progress
     Restored restore(InputStream file);
 
-    /// Replaces the whole store by a backup in a file of this process's.
+    /// Replaces the whole store with the content of a local backup file.
     ///
-    /// @throws ConcordException.NotFound when there is no such file
-    /// @throws ConcordException.InvalidRequest when it is damaged; nothing was changed
-    /// @throws ConcordException.ConditionFailed when another restore is under way
+    /// @throws ConcordException.NotFound if there is no such file
+    /// @throws ConcordException.InvalidRequest if it is damaged; nothing was changed
+    /// @throws ConcordException.ConditionFailed if another restore is in progress
     default Restored restore(Path file) {
         try (InputStream in = open(file)) {
             return restore(in);
@@ -119,16 +117,17 @@ public interface Backups {
         return new BufferedInputStream(Files.newInputStream(file), 1 << 16);
     }
 
-    /// Deletes kept backups by the settings `backup.keep-count` and `backup.keep-days`.
+    /// Deletes stored backups according to `backup.keep-count` and `backup.keep-days`.
     ///
-    /// @return what was deleted
+    /// @return the deleted backups
     List<Backup> cleanup();
 
-    /// Deletes the kept backups that are neither among so many newest nor younger than that. Files
-    /// that cannot be read, and those of clusters of another name, are left alone, and not counted.
+    /// Deletes the stored backups that are neither among the newest `keepCount` nor younger than
+    /// `keepAge`. Unreadable files and backups with a different cluster name are neither counted
+    /// nor deleted.
     ///
-    /// @param keepCount how many of the newest stay whatever their age
-    /// @param keepAge up to which age they stay however many there are
-    /// @return what was deleted
+    /// @param keepCount the number of newest backups to keep regardless of age
+    /// @param keepAge the age up to which backups are kept regardless of number
+    /// @return the deleted backups
     List<Backup> cleanup(int keepCount, Duration keepAge);
 }

@@ -2,21 +2,21 @@ package concord.core;
 
 import java.util.Optional;
 
-/// What happened to one key.
+/// A change to one key, as delivered by a [Watcher].
 ///
-/// @param type what happened
+/// @param type the kind of change
 /// @param key the key
-/// @param entry what the key holds since; empty when it is gone
-/// @param previous what it held before; empty when it was absent
+/// @param entry the entry after the change; empty if the key was removed
+/// @param previous the entry before the change; empty if the key was absent
 public record Change(Type type, Key key, Optional<Entry> entry, Optional<Entry> previous) {
 
-    /// What can happen to a key. A [Touch] changes no content and is no change here.
+    /// The kind of a change. A [Touch] does not alter content and is not reported.
     public enum Type {
-        /// It was written.
+        /// The key was written.
         PUT,
-        /// It was deleted, or its lease was revoked.
+        /// The key was deleted, or its lease was revoked.
         DELETE,
-        /// Its time to live ended, or its lease expired.
+        /// The key's TTL or lease expired.
         EXPIRE
     }
 }

@@ -3,12 +3,12 @@ package concord.core;
 import java.time.Instant;
 import java.util.List;
 
-/// What one revision changed, as far as a watch wants it.
+/// The changes of one revision that match a watch.
 ///
-/// @param revision the revision; a watch that begins after it ([Watch#from] with the next one)
-///   misses nothing and gets nothing twice
-/// @param time log time of the revision
-/// @param changes each key once
+/// @param revision the revision; pass `revision + 1` to [Watch#from] to resume without gaps or
+///     duplicates
+/// @param time the log time of the revision
+/// @param changes the changes, at most one per key
 public record Changes(long revision, Instant time, List<Change> changes) {
 
     /// Keeps a copy of the list.

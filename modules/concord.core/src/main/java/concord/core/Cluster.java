@@ -5,27 +5,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The members that replicate a store: who they are, and how that is changed.
+/// Inspects and changes the membership of a cluster.
 ///
-/// Every call works on every member; changes are carried out by the leader. Each change is a
-/// compare-and-set of the whole configuration: when somebody else changes it at the same time, one
-/// of the two fails with `CONDITION_FAILED` and has changed nothing. A change may take longer than
-/// the time-out of other operations, because a new member has to catch up first.
+/// Every method can be called on any member; the leader carries out changes. Each change is a
+/// compare-and-set of the whole configuration: of two concurrent changes, one fails with
+/// `CONDITION_FAILED` and has no effect. A change may outlast the usual operation timeout, because
+/// a new member has to catch up first.
 public interface Cluster {
 
-    /// The most members that a cluster may have.
+    /// The maximum number of members in a cluster.
     int MAX_MEMBERS = 7;
 
-    /// The name and the identity that all members share.
+    /// The identity that all members of a cluster share.
     ///
-    /// @param name `cluster.name`
-    /// @param id made when the cluster was formed; no other cluster has it
+    /// @param name the value of `cluster.name`
+    /// @param id a unique id, generated when the cluster was formed
     record Identity(String name, String id) {}
 
-    /// The states of the members at one point of the log.
+    /// The state hashes of the members at one log index.
     ///
     /// @param index the log index at which the states were compared
-    /// @param hashes SHA-256 of the state of each member that answered, in hexadecimal
+    /// @param hashes the SHA-256 of the state of each member that responded, in hexadecimal
     record StateHashes(long index, Map<String, String> hashes) {
 
         /// Keeps a copy.
@@ -33,12 +33,13 @@ public interface Cluster {
             hashes = Map.copyOf(hashes);
         }
 
-        /// Whether all that answered have the same state.
+        /// Returns whether all members that responded have the same state.
         public boolean agree() {
             return hashes.values().stream().distinct().count() <= 1;
         }
 
-        /// Those whose state is not the one that a majority has; nobody where no majority agrees.
+        /// Returns the members whose state differs from the majority's, or an empty set if no
+        /// majority agrees.
         public Set<String> odd() {
             for (String hash : hashes.values()) {
                 Set<String> others = new TreeSet<>();
@@ -55,42 +56,49 @@ public interface Cluster {
         }
     }
 
-    /// Which cluster it is.
+    /// Returns the identity of the cluster.
     Identity identity();
 
-    /// The members as the leader knows them, in the order of their names.
+    /// Returns the leader's view of the members, sorted by name.
     ///
-    /// @throws ConcordException.Unavailable when there is no leader
+    /// @throws ConcordException.Unavailable if there is no leader
     List<Member> members();
 
-    /// Adds a member, which has been started already and waits for it. It first learns what the
-    /// others know, and then gets its vote.
+    /// Adds a member that is already running and waiting to join. It catches up as a learner and is
+    /// then promoted to a voter.
     ///
     /// @param id its `node.id`
-    /// @param address where the others reach its Raft port: `host:port`
-    /// @throws ConcordException.InvalidRequest when there are too many members already, or the
-    ///   address is none
-    /// @throws ConcordException.ConditionFailed when there is a member of this name, or the members
-    ///   change at the same time
-    /// @throws ConcordException.Unavailable when the new member cannot be reached, belongs to
-    ///   another cluster, or does not catch up
+    /// @param address its Raft address as the other members reach it, `host:port`
+    /// @throws ConcordException.InvalidRequest if the cluster is at its maximum size, or the
+    ///     address is invalid
+    /// @throws ConcordException.ConditionFailed if the name is taken, or the membership changes
+    ///     concurrently
+    /// @throws ConcordException.Unavailable if the new member is unreachable, belongs to another
+    ///     cluster, or does not catch up
     void add(String id, String address);
 
-    /// Removes a member, which then stops. A leader that removes itself hands over first.
+    /// Removes a member, which then stops. A leader transfers leadership before it is removed.
     ///
-    /// @throws ConcordException.NotFound when there is no such member
-    /// @throws ConcordException.InvalidRequest when it is the last one
+    /// @throws ConcordException.NotFound if there is no such member
+    /// @throws ConcordException.InvalidRequest if it is the last member
     void remove(String id);
 
-    /// Puts a new member in the place of one that is lost: adds the one, then removes the other.
+    /// Replaces a lost member in two steps: adds `newId` as [#add] does, then removes `id`.
+    ///
+    /// @throws ConcordException.NotFound if there is no member `id`
+    /// @throws ConcordException.InvalidRequest if the address is invalid
+    /// @throws ConcordException.ConditionFailed if the new name is taken, or the membership changes
+    ///     concurrently
+    /// @throws ConcordException.Unavailable if the new member is unreachable, belongs to another
+    ///     cluster, or does not catch up
     void replace(String id, String newId, String address);
 
-    /// Makes a member the leader.
+    /// Transfers leadership to a member.
     ///
-    /// @throws ConcordException.NotFound when there is no such member
+    /// @throws ConcordException.NotFound if there is no such member
     void transfer(String id);
 
-    /// Lets all members hash their state at one index and compares. Members whose state is not the
-    /// one that a majority has are stopped: they have applied the same log to something else.
+    /// Compares the state hashes of all members at one log index. Members that differ from the
+    /// majority are stopped, because they derived a different state from the same log.
     StateHashes compareStates();
 }

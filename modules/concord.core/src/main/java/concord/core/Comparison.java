@@ -3,19 +3,19 @@ package concord.core;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// How two things are compared.
+/// A comparison operator.
 public enum Comparison {
-    /// The same.
+    /// Equal to.
     EQUAL("="),
-    /// Not the same.
+    /// Not equal to.
     NOT_EQUAL("!="),
-    /// The left before the right.
+    /// Less than.
     LESS("<"),
-    /// The left before the right, or the same.
+    /// Less than or equal to.
     LESS_OR_EQUAL("<="),
-    /// The left after the right.
+    /// Greater than.
     GREATER(">"),
-    /// The left after the right, or the same.
+    /// Greater than or equal to.
     GREATER_OR_EQUAL(">=");
 
     private final String sign;
@@ -24,17 +24,17 @@ public enum Comparison {
         this.sign = sign;
     }
 
-    /// As it is written in JSON: `<=`.
+    /// Returns the symbol used in JSON, such as `<=`.
     public String sign() {
         return sign;
     }
 
-    /// The comparison that is written so, if there is one.
+    /// Returns the operator with the given symbol, if any.
     public static Optional<Comparison> ofSign(String sign) {
         return Arrays.stream(values()).filter(it -> it.sign.equals(sign)).findFirst();
     }
 
-    /// Whether it holds for an order as `compareTo` tells it.
+    /// Returns whether a result of `compareTo` satisfies this operator.
     public boolean holds(int order) {
         return switch (this) {
             case EQUAL -> order == 0;

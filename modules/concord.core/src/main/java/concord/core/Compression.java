@@ -1,11 +1,11 @@
 package concord.core;
 
-/// Whether a value is deflated before it is replicated. Readers never see it.
+/// Controls whether a value is deflated before replication. Compression is transparent to readers.
 public enum Compression {
-    /// From `compression.min-bytes` on, when that makes it smaller.
+    /// Compresses values of at least `compression.min-bytes`, if that makes them smaller.
     AUTO,
-    /// Whatever its size, when that makes it smaller.
+    /// Compresses values of any size, if that makes them smaller.
     ALWAYS,
-    /// As it is.
+    /// Stores values uncompressed.
     NEVER
 }

@@ -1,8 +1,8 @@
 package concord.core;
 
-/// What compression has done for values that were written through this member since it was opened.
+/// Compression statistics for the values written through this member since it was opened.
 ///
-/// @param values how many values were deflated
-/// @param bytesBefore how many bytes they had
-/// @param bytesAfter how many bytes they were replicated and are kept with
+/// @param values the number of compressed values
+/// @param bytesBefore their total original size
+/// @param bytesAfter their total size as replicated and stored
 public record CompressionStatistics(long values, long bytesBefore, long bytesAfter) {}

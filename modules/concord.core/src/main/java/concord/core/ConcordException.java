@@ -4,9 +4,10 @@ import concord.core.auth.Secrets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// A failure of an operation, with the [ErrorCode] that every way in reports for it.
+/// The failure of an operation. Its [ErrorCode] is the same across all APIs.
 ///
-/// Expected answers are values, never exceptions: an absent key is an empty `Optional`.
+/// Expected outcomes are returned rather than thrown: an absent key, for example, is an empty
+/// `Optional`.
 public abstract sealed class ConcordException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -18,14 +19,14 @@ public abstract sealed class ConcordException extends RuntimeException {
         this.code = code;
     }
 
-    /// The code that HTTP, gRPC and the command line report for this failure.
+    /// Returns the code that HTTP, gRPC and the command line report for this failure.
     public final ErrorCode code() {
         return code;
     }
 
-    /// The failure that a server reported, as it would have been thrown there.
+    /// Reconstructs the exception for an error that a server reported.
     ///
-    /// @param oldestRevision the oldest revision that can be asked for; of `COMPACTED` alone
+    /// @param oldestRevision the oldest available revision; used only for `COMPACTED`
     public static ConcordException reported(ErrorCode code, String message, long oldestRevision) {
         return switch (code) {
             case INVALID_KEY -> new InvalidKey(message);
@@ -44,7 +45,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         };
     }
 
-    /// A key that breaks the rules of [Key].
+    /// Thrown when a key violates the rules of [Key].
     public static final class InvalidKey extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -54,7 +55,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// An argument or a setting that is not allowed.
+    /// Thrown when an argument or a setting is invalid.
     public static final class InvalidRequest extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -64,13 +65,13 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
 
         /// @param message names the field, what was given and what is allowed
-        /// @param cause what found it
+        /// @param cause the underlying failure
         public InvalidRequest(String message, @Nullable Throwable cause) {
             super(ErrorCode.INVALID_REQUEST, message, cause);
         }
     }
 
-    /// A caller who shows no token, or one that does not count.
+    /// Thrown when the caller's token is missing or invalid.
     public static final class Unauthorized extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -80,7 +81,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// A caller who is known, and may not do this.
+    /// Thrown when an authenticated caller lacks a required permission.
     public static final class Forbidden extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -90,44 +91,46 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// What the operation needs is not there: a lease, an index.
+    /// Thrown when a required resource, such as a lease or an index, does not exist.
     public static final class NotFound extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param message what is not there
+        /// @param message names the missing resource
         public NotFound(String message) {
             super(ErrorCode.NOT_FOUND, message, null);
         }
     }
 
-    /// What is there forbids the operation: a value that a unique index has already.
+    /// Thrown when an operation conflicts with the current state, for example by violating a unique
+    /// index.
     public static final class ConditionFailed extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param message what forbids it
+        /// @param message describes the conflict
         public ConditionFailed(String message) {
             super(ErrorCode.CONDITION_FAILED, message, null);
         }
     }
 
-    /// A revision that is no longer kept.
+    /// Thrown when a requested revision is outside the retained history.
     public static final class Compacted extends ConcordException {
         private static final long serialVersionUID = 1L;
 
         private final long oldestRevision;
 
-        /// @param asked the revision that was asked for
-        /// @param oldest the oldest that can be asked for
+        /// @param asked the requested revision
+        /// @param oldest the oldest available revision
         public Compacted(long asked, long oldest) {
             this(
                     "revision " + asked + " is compacted; the oldest still there is " + oldest,
                     oldest);
         }
 
-        /// Of a revision that is ahead of the store: what had it is lost.
+        /// Creates the exception for a revision that is ahead of the store, which means that the
+        /// state it came from was lost.
         ///
-        /// @param asked the revision that was asked for
-        /// @param next the one that comes next
+        /// @param asked the requested revision
+        /// @param next the store's next revision
         public static Compacted ahead(long asked, long next) {
             return new Compacted(
                     "revision "
@@ -145,18 +148,18 @@ public abstract sealed class ConcordException extends RuntimeException {
             this.oldestRevision = oldest;
         }
 
-        /// The oldest revision that can be asked for.
+        /// Returns the oldest available revision.
         public long oldestRevision() {
             return oldestRevision;
         }
     }
 
-    /// More operations than a bulk or a transaction may have.
+    /// Thrown when a bulk request or a transaction exceeds its limits.
     public static final class BatchTooLarge extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param operations how many there are
-        /// @param limit how many are allowed
+        /// @param operations the number of operations
+        /// @param limit the maximum allowed
         public BatchTooLarge(int operations, int limit) {
             this(operations + " operations; at most " + limit + " are allowed (batch.max)");
         }
@@ -167,7 +170,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// A value beyond the limit in force.
+    /// Thrown when a value exceeds the size limit.
     public static final class ValueTooLarge extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -188,58 +191,59 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// More waits to be committed, or more is in the store, than the limits allow. Nothing was
+    /// Thrown when a limit on pending writes, request rate or store size is exceeded. Nothing was
     /// proposed.
     public static final class Overloaded extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param message which limit was met
+        /// @param message names the exceeded limit
         public Overloaded(String message) {
             super(ErrorCode.OVERLOADED, message, null);
         }
     }
 
-    /// This member cannot serve now: it has no leader, no quorum, no disk space, or has stopped.
+    /// Thrown when a member cannot serve requests: it has no leader, quorum or disk space, or has
+    /// stopped.
     public static final class Unavailable extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param message what is missing, and what is known of a write under way
+        /// @param message the reason, and the outcome of a pending write if known
         public Unavailable(String message) {
             super(ErrorCode.CLUSTER_UNAVAILABLE, message, null);
         }
 
-        /// A write that found no leader in time.
+        /// Creates the exception for a write that found no leader in time.
         ///
         /// @param waited how long the caller waited
-        /// @param why what the member knows of that
+        /// @param why the reason, as far as the member knows it
         public static Unavailable ofUnsentWrite(Duration waited, String why) {
             return new Unavailable(why + ", for " + waited.toMillis() + " ms; nothing was written");
         }
 
-        /// @param message what is missing
-        /// @param cause what the engine reported
+        /// @param message the reason
+        /// @param cause the failure that the engine reported
         public Unavailable(String message, @Nullable Throwable cause) {
             super(ErrorCode.CLUSTER_UNAVAILABLE, message, cause);
         }
     }
 
-    /// The store could not be opened; the message says why and what to do.
+    /// Thrown when a store cannot be opened. The message gives the reason and the remedy.
     public static final class OpenFailed extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param message what stands in the way and how to remove it
+        /// @param message the reason and the remedy
         public OpenFailed(String message) {
             super(ErrorCode.CLUSTER_UNAVAILABLE, message, null);
         }
 
-        /// @param message what stands in the way and how to remove it
-        /// @param cause what was met
+        /// @param message the reason and the remedy
+        /// @param cause the underlying failure
         public OpenFailed(String message, @Nullable Throwable cause) {
             super(ErrorCode.CLUSTER_UNAVAILABLE, message, cause);
         }
     }
 
-    /// No answer in time.
+    /// Thrown when an operation times out.
     public static final class Timeout extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -247,7 +251,8 @@ public abstract sealed class ConcordException extends RuntimeException {
             super(ErrorCode.TIMEOUT, message, null);
         }
 
-        /// A write that was proposed and not answered in time: it may or may not take effect.
+        /// Creates the exception for a write that timed out after it was proposed, and so may or
+        /// may not take effect.
         ///
         /// @param waited how long the caller waited
         public static Timeout ofWrite(Duration waited) {
@@ -258,7 +263,7 @@ public abstract sealed class ConcordException extends RuntimeException {
                             + " out");
         }
 
-        /// A write that was not even sent to the leader in time.
+        /// Creates the exception for a write that timed out before it was sent to the leader.
         ///
         /// @param waited how long the caller waited
         public static Timeout ofUnsentWrite(Duration waited) {
@@ -269,7 +274,7 @@ public abstract sealed class ConcordException extends RuntimeException {
                             + " written");
         }
 
-        /// A read that could not be served in time.
+        /// Creates the exception for a read that timed out.
         ///
         /// @param waited how long the caller waited
         public static Timeout ofRead(Duration waited) {
@@ -277,9 +282,9 @@ public abstract sealed class ConcordException extends RuntimeException {
                     "no answer within " + waited.toMillis() + " ms; nothing was changed");
         }
 
-        /// A long answer that nobody took in time.
+        /// Creates the exception for a streamed response that was not consumed in time.
         ///
-        /// @param held how long it was held
+        /// @param held how long the response was kept open
         public static Timeout ofAnswer(Duration held) {
             return new Timeout(
                     "the response was not consumed within "
@@ -288,7 +293,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// Bytes that are not what this program wrote, or were written by a version it does not know.
+    /// Thrown when data is corrupt or has an unsupported format version.
     public static final class Damaged extends ConcordException {
         private static final long serialVersionUID = 1L;
 
@@ -298,12 +303,12 @@ public abstract sealed class ConcordException extends RuntimeException {
         }
     }
 
-    /// A bug. The cause is for the log, not for clients.
+    /// Indicates a bug in Concord. The cause is meant for the log, not for clients.
     public static final class Internal extends ConcordException {
         private static final long serialVersionUID = 1L;
 
-        /// @param message what was being done
-        /// @param cause the bug's trace
+        /// @param message the action that failed
+        /// @param cause the underlying failure
         public Internal(String message, @Nullable Throwable cause) {
             super(ErrorCode.INTERNAL, message, cause);
         }

@@ -1,43 +1,45 @@
 package concord.core;
 
-/// What has to hold of a key for a write to take effect, or for a transaction to take its first
-/// branch. Declarative, so that every member judges it alike.
+/// A precondition on a key, which guards a write or selects the branch of a transaction. Conditions
+/// are declarative, so every member evaluates them identically.
 public sealed interface Condition {
 
-    /// No condition.
+    /// Always holds.
     Condition ALWAYS = new Always();
 
-    /// The key is there.
+    /// Holds if the key exists.
     Condition PRESENT = new Exists(true);
 
-    /// The key is not there.
+    /// Holds if the key does not exist.
     Condition ABSENT = new Exists(false);
 
-    /// The key has this value: JSON is compared deeply, `1` equal to `1.0`, raw bytes byte by byte.
+    /// Requires the key to have the given value. JSON is compared structurally, with `1` equal to
+    /// `1.0`; raw values are compared byte by byte.
     static Condition value(Value expected) {
         return new Valued(Comparison.EQUAL, expected);
     }
 
-    /// The key was last written at this revision.
+    /// Requires the key to have been last written at the given revision.
     static Condition modRevision(long revision) {
         return new Numbered(Target.MOD_REVISION, Comparison.EQUAL, revision);
     }
 
-    /// The key has been written this often since it was created.
+    /// Requires the key to have the given version, which counts the writes since its creation.
     static Condition version(long version) {
         return new Numbered(Target.VERSION, Comparison.EQUAL, version);
     }
 
-    /// A field of the key's JSON value compares so: `/version`, [Comparison#LESS], 2.
+    /// Requires a field of the key's JSON value to satisfy a comparison, as in
+    /// `field("/version", LESS, Value.of(2))`.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not a JSON Pointer
+    /// @throws ConcordException.InvalidRequest if `pointer` is not a JSON Pointer
     static Condition field(String pointer, Comparison comparison, Value operand) {
         return new Where(Predicate.field(pointer, comparison, operand));
     }
 
-    /// A number of a record.
+    /// A numeric attribute of an [Entry].
     enum Target {
-        /// How often the key was written since it was created.
+        /// The number of writes to the key since it was created.
         VERSION,
         /// The revision that last wrote the key.
         MOD_REVISION,
@@ -47,30 +49,31 @@ public sealed interface Condition {
         LEASE
     }
 
-    /// No condition.
+    /// The condition that always holds.
     record Always() implements Condition {}
 
-    /// Whether the key is there.
+    /// Tests the existence of the key.
     ///
-    /// @param present whether it has to be
+    /// @param present whether the key must exist or must be absent
     record Exists(boolean present) implements Condition {}
 
-    /// A number of the record against another. In a transaction an absent key has 0 for each.
+    /// Compares a numeric attribute of the entry. In a transaction, all attributes of an absent key
+    /// are 0.
     ///
-    /// @param target which one
-    /// @param comparison how
-    /// @param operand against what
+    /// @param target the attribute
+    /// @param comparison the operator
+    /// @param operand the right-hand operand
     record Numbered(Target target, Comparison comparison, long operand) implements Condition {}
 
-    /// The value against another. Values of different types are not equal and not in any order; raw
-    /// bytes are ordered as unsigned bytes, text by code points, objects and arrays not at all.
+    /// Compares the value. Values of different types are unequal and unordered. Raw values are
+    /// ordered as unsigned bytes and strings by code point; objects and arrays are unordered.
     ///
-    /// @param comparison how
-    /// @param operand against what
+    /// @param comparison the operator
+    /// @param operand the right-hand operand
     record Valued(Comparison comparison, Value operand) implements Condition {}
 
-    /// Something about the value, which has to be JSON.
+    /// Tests the value, which must be JSON.
     ///
-    /// @param predicate what
+    /// @param predicate the predicate to satisfy
     record Where(Predicate predicate) implements Condition {}
 }

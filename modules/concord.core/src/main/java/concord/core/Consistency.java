@@ -2,19 +2,19 @@ package concord.core;
 
 import java.util.Locale;
 
-/// How fresh a read has to be. Every member serves every level.
+/// The consistency level of a read. Every member serves every level.
 public enum Consistency {
-    /// This member's state as it is: never waits, may be behind the leader.
+    /// Reads this member's local state without waiting. The result may be stale.
     EVENTUAL,
-    /// At least the leader's commit index when the read began; the leader is not asked to prove
-    /// that it still leads.
+    /// Reflects at least the leader's commit index at the start of the read. The leader does not
+    /// confirm its leadership with a quorum.
     LEADER,
     /// Linearizable: a quorum confirms the leader after the read began.
     STRONG;
 
-    /// The level of that name, in lower case.
+    /// Returns the level with the given lower-case name.
     ///
-    /// @throws ConcordException.InvalidRequest when there is no such level
+    /// @throws ConcordException.InvalidRequest if there is no such level
     public static Consistency of(String name) {
         for (Consistency level : values()) {
             if (level.toString().equals(name)) {
@@ -25,7 +25,7 @@ public enum Consistency {
                 "consistency is '" + name + "'; it must be eventual, leader or strong");
     }
 
-    /// The name used in settings and requests: lower case.
+    /// Returns the lower-case name used in settings and requests.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

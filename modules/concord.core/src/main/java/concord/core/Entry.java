@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// A key with its value and its record data.
+/// A key with its value and metadata.
 ///
 /// @param key the key
-/// @param value the value; JSON `null` where only keys were asked for
-/// @param createRevision the revision that created the key since it was last absent
+/// @param value the value; JSON `null` if only keys were requested
+/// @param createRevision the revision that most recently created the key
 /// @param modRevision the revision that last wrote it
-/// @param version how often it was written since it was created, from 1
-/// @param expiresAt when it expires by log time, if it has a time to live
-/// @param lease the id of the lease that it belongs to, if any
+/// @param version the number of writes since it was created, starting at 1
+/// @param expiresAt its expiry in log time, if it has a TTL
+/// @param lease the id of the lease that it is attached to, if any
 public record Entry(
         Key key,
         Value value,
@@ -23,7 +23,7 @@ public record Entry(
         Optional<Instant> expiresAt,
         OptionalLong lease) {
 
-    /// An entry that lives until it is deleted.
+    /// Creates an entry without a TTL or lease.
     public Entry(Key key, Value value, long createRevision, long modRevision, long version) {
         this(
                 key,
@@ -35,8 +35,8 @@ public record Entry(
                 OptionalLong.empty());
     }
 
-    /// How long it has still to live at a moment of log time ([Store#now()]), if it has a time to
-    /// live: at least a millisecond, for an entry that was read is alive.
+    /// Returns the remaining TTL, if any, at the given log time ([Store#now()]). The result is at
+    /// least one millisecond, because the entry had not expired when it was read.
     public Optional<Duration> ttl(Instant now) {
         return expiresAt.map(end -> {
             Duration left = Duration.between(now, end);

@@ -5,12 +5,12 @@ package concord.core;
 /// @param key the key
 public record Get(Key key) implements Operation {
 
-    /// Reads `key`.
+    /// Returns a read of `key`.
     public static Get of(Key key) {
         return new Get(key);
     }
 
-    /// Reads the key of this text.
+    /// Returns a read of a string key.
     public static Get of(String key) {
         return of(Key.of(key));
     }

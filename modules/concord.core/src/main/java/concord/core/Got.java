@@ -2,7 +2,7 @@ package concord.core;
 
 import java.util.Optional;
 
-/// The answer to a [Get].
+/// The result of a [Get].
 ///
-/// @param entry the entry, or empty when the key is absent
+/// @param entry the entry, or empty if the key is absent
 public record Got(Optional<Entry> entry) implements Result {}

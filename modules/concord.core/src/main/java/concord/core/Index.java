@@ -3,22 +3,23 @@ package concord.core;
 import concord.core.query.Pointer;
 import java.nio.charset.StandardCharsets;
 
-/// A secondary index: finds entries by a field of their JSON values. Part of the replicated state.
+/// The definition of a secondary index on a field of JSON values. Indexes are part of the
+/// replicated state.
 ///
-/// It holds the value that the pointer points to, of an array each of its elements. Entries whose
-/// values are raw bytes, or whose field is absent or `null`, are not in it.
+/// If the field is an array, each element is indexed. Raw values, and values whose field is absent
+/// or `null`, are not indexed.
 ///
-/// @param name its name, 1 to 255 bytes of UTF-8
-/// @param pointer a JSON Pointer (RFC 6901): `/address/city`
-/// @param unique whether no two entries may have the same value in it
+/// @param name the name, 1 to 255 bytes of UTF-8
+/// @param pointer the field as a JSON Pointer (RFC 6901), such as `/address/city`
+/// @param unique whether indexed values must be unique across entries
 public record Index(String name, String pointer, boolean unique) {
 
-    /// The longest name, in bytes of UTF-8.
+    /// The maximum length of a name, in UTF-8 bytes.
     public static final int NAME_MAX_BYTES = 255;
 
-    /// Checks the name and the pointer.
+    /// Validates the name and the pointer.
     ///
-    /// @throws ConcordException.InvalidRequest when one of them is not allowed
+    /// @throws ConcordException.InvalidRequest if either is invalid
     public Index {
         int length = name.getBytes(StandardCharsets.UTF_8).length;
         if (length < 1 || length > NAME_MAX_BYTES) {
@@ -31,12 +32,12 @@ public record Index(String name, String pointer, boolean unique) {
         Pointer.check(pointer);
     }
 
-    /// An index in which entries may share values.
+    /// Returns the definition of a non-unique index.
     public static Index of(String name, String pointer) {
         return new Index(name, pointer, false);
     }
 
-    /// The same index, in which no two entries may have the same value.
+    /// Returns a copy that requires indexed values to be unique.
     public Index asUnique() {
         return new Index(name, pointer, true);
     }

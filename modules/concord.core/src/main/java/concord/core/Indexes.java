@@ -4,55 +4,56 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The secondary indexes of a store. An index is right from the moment it is created: until it has
-/// been built from what was there before, looking it up is as slow as a query without it.
+/// Manages and queries secondary indexes. An index returns correct results as soon as it is
+/// created, but until existing entries have been indexed, a lookup is as slow as a scan.
 public interface Indexes {
 
-    /// Creates an index; one that is there with the same definition stays as it is. A unique one is
-    /// built at once, and writes wait meanwhile.
+    /// Creates an index, unless an identical one exists. A unique index is built immediately and
+    /// blocks writes while it is built.
     ///
-    /// @throws ConcordException.ConditionFailed when there is another of this name, or entries
-    ///   share a value that has to be unique
+    /// @throws ConcordException.ConditionFailed if a different index has this name, or existing
+    ///     entries violate uniqueness
     void create(Index index);
 
     /// Drops an index.
     ///
-    /// @return whether there was one
+    /// @return whether the index existed
     boolean drop(String name);
 
-    /// The index of a name.
+    /// Returns the index with the given name, if any.
     Optional<Index> get(String name);
 
-    /// All indexes in the order of their names.
+    /// Returns all indexes, sorted by name.
     List<Index> list();
 
-    /// The entries that have a value, in the order of their keys.
+    /// Returns the entries whose indexed field equals `value`, in key order.
     ///
-    /// @throws ConcordException.NotFound when there is no such index
+    /// @throws ConcordException.NotFound if there is no such index
     default List<Entry> lookup(String name, Value value) {
         return lookup(name, value, value);
     }
 
-    /// The entries that have a value between two, both included and both of one type, in the order
-    /// of their values and then their keys. An entry with several such values comes once.
+    /// Returns the entries whose indexed field lies between two inclusive bounds of the same type,
+    /// ordered by indexed value and then by key. An entry with several matching values appears
+    /// once.
     ///
-    /// @throws ConcordException.NotFound when there is no such index
+    /// @throws ConcordException.NotFound if there is no such index
     default List<Entry> lookup(String name, Value from, Value to) {
         try (Stream<Entry> entries = stream(name, from, to)) {
             return entries.toList();
         }
     }
 
-    /// What [#lookup(String, Value, Value)] finds, all of one revision, read as it is asked for.
-    /// The stream keeps that revision in memory until it is closed: use it in a `try`.
+    /// Returns the results of [#lookup(String, Value, Value)] as a lazy stream over one revision.
+    /// The stream pins that revision in memory until it is closed, so use try-with-resources.
     ///
-    /// @throws ConcordException.NotFound when there is no such index
+    /// @throws ConcordException.NotFound if there is no such index
     Stream<Entry> stream(String name, Value from, Value to);
 
-    /// The same as of a past revision.
+    /// Like [#stream(String, Value, Value)], but reads at a past revision.
     ///
-    /// @throws ConcordException.NotFound when there is no such index now
-    /// @throws ConcordException.Compacted when the revision is no longer kept
-    /// @throws ConcordException.InvalidRequest when it has not happened
+    /// @throws ConcordException.NotFound if the index does not currently exist
+    /// @throws ConcordException.Compacted if the revision has been compacted
+    /// @throws ConcordException.InvalidRequest if the revision is in the future
     Stream<Entry> stream(String name, Value from, Value to, long revision);
 }

@@ -3,36 +3,36 @@ package concord.core;
 import concord.core.value.StoredKey;
 import java.util.Optional;
 
-/// The name of an entry: 1 to [#MAX_BYTES] bytes, ordered as unsigned bytes. Text is UTF-8, and its
-/// bytes count, not its characters. Immutable.
+/// An immutable key of 1 to [#MAX_BYTES] bytes, ordered lexicographically as unsigned bytes.
+/// Strings are encoded as UTF-8; the limit applies to bytes, not characters.
 public sealed interface Key extends Comparable<Key> permits StoredKey {
 
-    /// The longest key, in bytes.
+    /// The maximum length of a key, in bytes.
     int MAX_BYTES = 1024;
 
-    /// The key of this text in UTF-8.
+    /// Returns the key for the UTF-8 encoding of a string.
     ///
-    /// @throws ConcordException.InvalidKey when it is empty, too long or has an unpaired surrogate
+    /// @throws ConcordException.InvalidKey if it is empty, too long or has an unpaired surrogate
     static Key of(String text) {
         return StoredKey.of(text);
     }
 
-    /// The key of these bytes, which are copied.
+    /// Returns a key with a copy of the given bytes.
     ///
-    /// @throws ConcordException.InvalidKey when there are none or too many
+    /// @throws ConcordException.InvalidKey if the array is empty or too long
     static Key of(byte[] bytes) {
         return StoredKey.of(bytes.clone());
     }
 
-    /// How many bytes the key has.
+    /// Returns the length in bytes.
     int length();
 
-    /// A copy of the bytes.
+    /// Returns a copy of the bytes.
     byte[] bytes();
 
-    /// Whether the key begins with these bytes.
+    /// Returns whether the key starts with the given bytes.
     boolean startsWith(byte[] prefix);
 
-    /// The key as text, or empty when its bytes are not UTF-8.
+    /// Returns the key as a string, or empty if it is not valid UTF-8.
     Optional<String> text();
 }

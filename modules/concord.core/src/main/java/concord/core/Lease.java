@@ -3,11 +3,11 @@ package concord.core;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A lease: keys that are written with it ([Put#lease]) live as long as it does, and are removed
-/// together, at one revision, when it expires or is revoked. Expiry is judged by log time, so a new
-/// leader neither extends nor cuts it.
+/// A lease, which ties the lifetime of several keys together. The keys attached to it ([Put#lease])
+/// are removed atomically when it expires or is revoked. Expiry is based on log time, so a leader
+/// change neither extends nor shortens it.
 ///
-/// @param id its id, never used again
-/// @param ttl how long it lives after it was granted or last kept alive
-/// @param expiresAt when it expires, by log time
+/// @param id the id, which is never reused
+/// @param ttl the time to live after the grant or the latest keep-alive
+/// @param expiresAt the expiry in log time
 public record Lease(long id, Duration ttl, Instant expiresAt) {}

@@ -4,31 +4,32 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The leases of a store. Granting, keeping alive and revoking are writes, as durable as any other.
+/// Manages leases. Grants, keep-alives and revocations are writes, as durable as any other.
 public interface Leases {
 
-    /// Grants a lease, which takes a revision: its id.
+    /// Grants a lease. Its id is the revision of the grant.
     ///
-    /// @throws ConcordException.InvalidRequest when the time is not positive, or over
-    ///   [Lifetime#LONGEST_TTL]
+    /// @throws ConcordException.InvalidRequest if `ttl` is not positive or exceeds
+    ///     [Lifetime#LONGEST_TTL]
     Lease grant(Duration ttl);
 
-    /// Lets a lease live its whole time again, from now on.
+    /// Renews a lease for its full TTL, starting now.
     ///
-    /// @throws ConcordException.NotFound when it has expired or there never was one
+    /// @throws ConcordException.NotFound if the lease has expired or does not exist
     Lease keepAlive(long id);
 
-    /// Ends a lease: its keys are deleted, at one revision.
+    /// Revokes a lease and deletes its keys in one revision.
     ///
-    /// @throws ConcordException.NotFound when it has expired or there never was one
+    /// @throws ConcordException.NotFound if the lease has expired or does not exist
     void revoke(long id);
 
-    /// A lease, or empty when it has expired or there never was one.
+    /// Returns a lease, or empty if it has expired or does not exist.
     Optional<Lease> get(long id);
 
-    /// The keys that belong to a lease, in order; none when there is no such lease.
+    /// Returns the keys attached to a lease in key order, or an empty list if there is no such
+    /// lease.
     List<Key> keys(long id);
 
-    /// All leases in the order of their ids.
+    /// Returns all leases, sorted by id.
     List<Lease> list();
 }

@@ -2,32 +2,32 @@ package concord.core;
 
 import java.time.Duration;
 
-/// How long a key lives: until it is deleted, for a time, or as long as a lease.
+/// The lifetime of a key: unlimited, limited by a time to live (TTL), or tied to a lease.
 public sealed interface Lifetime {
 
-    /// The longest time to live: a hundred years of 365 days.
+    /// The maximum TTL: 100 years of 365 days.
     Duration LONGEST_TTL = Duration.ofDays(36_500);
 
-    /// Until it is deleted.
+    /// The lifetime of a key that never expires.
     Lifetime UNLIMITED = new Unlimited();
 
-    /// For this long after the write, in whole milliseconds, what is left over rounded up.
+    /// Returns a lifetime that ends `ttl` after the write, rounded up to whole milliseconds.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not positive, or over [#LONGEST_TTL]
+    /// @throws ConcordException.InvalidRequest if `ttl` is not positive or exceeds [#LONGEST_TTL]
     static Lifetime ttl(Duration ttl) {
         return new Ttl(ttl);
     }
 
-    /// As long as the lease of this id.
+    /// Returns a lifetime tied to the given lease.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not the id of a lease
+    /// @throws ConcordException.InvalidRequest if `id` is not positive
     static Lifetime lease(long id) {
         return new Leased(id);
     }
 
-    /// A time to live as the store keeps it: in whole milliseconds, what is left over rounded up.
+    /// Validates a TTL and rounds it up to whole milliseconds, as the store does.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not positive, or over [#LONGEST_TTL]
+    /// @throws ConcordException.InvalidRequest if `ttl` is not positive or exceeds [#LONGEST_TTL]
     static Duration checked(Duration ttl) {
         if (!ttl.isPositive() || ttl.compareTo(LONGEST_TTL) > 0) {
             throw new ConcordException.InvalidRequest(
@@ -40,12 +40,12 @@ public sealed interface Lifetime {
         return Duration.ofMillis(ttl.plusNanos(999_999).toMillis());
     }
 
-    /// Until it is deleted.
+    /// The key lives until it is deleted.
     record Unlimited() implements Lifetime {}
 
-    /// For a time after the write.
+    /// The key expires a fixed time after the write.
     ///
-    /// @param ttl how long, in whole milliseconds
+    /// @param ttl the time to live, in whole milliseconds
     record Ttl(Duration ttl) implements Lifetime {
 
         /// Rounds up to whole milliseconds.
@@ -54,12 +54,12 @@ public sealed interface Lifetime {
         }
     }
 
-    /// As long as a lease.
+    /// The key lives as long as a lease.
     ///
-    /// @param id the lease's id
+    /// @param id the id of the lease
     record Leased(long id) implements Lifetime {
 
-        /// Refuses what no lease has for an id.
+        /// Rejects an id that is not positive.
         public Leased {
             if (id < 1) {
                 throw new ConcordException.InvalidRequest(

@@ -1,10 +1,9 @@
 package concord.core;
 
-/// A member of a cluster as its leader knows it.
+/// The leader's view of a cluster member.
 ///
 /// @param id its name
-/// @param address where the others reach its Raft port
+/// @param address its Raft address as the other members reach it
 /// @param role leader, follower or learner
-/// @param lagEntries how many committed log entries it is known not to have yet; -1 when that is
-///   not known
+/// @param lagEntries the number of committed log entries that it is known to lack, or -1 if unknown
 public record Member(String id, String address, Role role, long lagEntries) {}

@@ -4,22 +4,22 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.reflect.Type;
 
-/// How the objects of an application become JSON and are read again, for [Store#objects].
+/// Converts application objects to and from JSON for [Store#objects].
 public interface ObjectCodec {
 
-    /// The JSON of an object, in UTF-8.
+    /// Serializes an object to UTF-8 JSON.
     ///
-    /// @throws IOException when there is none
+    /// @throws IOException if the object cannot be serialized
     byte[] write(Object object) throws IOException;
 
-    /// The object that JSON is.
+    /// Deserializes an object.
     ///
-    /// @param json in UTF-8
-    /// @param type a class, or a type with parameters
-    /// @throws IOException when the JSON does not fit the type
+    /// @param json the JSON, in UTF-8
+    /// @param type a class or a parameterized type
+    /// @throws IOException if the JSON does not match the type
     Object read(byte[] json, Type type) throws IOException;
 
-    /// Objects as a mapper of Jackson 2 writes and reads them.
+    /// Returns a codec backed by a Jackson 2 mapper.
     static ObjectCodec of(ObjectMapper mapper) {
         return new ObjectCodec() {
             @Override

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Optional;
 
-/// A store whose objects an application writes and reads by a codec of its own, such as the mapper
-/// that it uses everywhere else.
+/// A view of a store that reads and writes objects with a custom codec, such as the application's
+/// own mapper.
 ///
 /// ```java
 /// ObjectStore orders = store.objects(ObjectCodec.of(mapper));
@@ -23,40 +23,40 @@ public final class ObjectStore {
         this.codec = codec;
     }
 
-    /// Sets the key of this text to an object.
+    /// Stores an object under a key.
     ///
-    /// @throws ConcordException.InvalidRequest when the codec cannot write it
+    /// @throws ConcordException.InvalidRequest if the codec cannot serialize it
     public Written put(String key, Object object) {
         return store.put(key, value(object));
     }
 
-    /// The object at the key of this text, or empty when it is absent.
+    /// Returns the object stored under a key, or empty if the key is absent.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
+    /// @throws ConcordException.InvalidRequest if the value does not match the type
     public <T> Optional<T> get(String key, Class<T> type) {
         return store.get(key).map(entry -> object(entry.value(), type));
     }
 
-    /// The same of a type with parameters, such as a list of records.
+    /// Like [#get(String, Class)], for a generic type such as a list of records.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
+    /// @throws ConcordException.InvalidRequest if the value does not match the type
     public <T> Optional<T> get(String key, TypeReference<T> type) {
         return store.get(key).map(entry -> object(entry.value(), type));
     }
 
-    /// The entries below a prefix as a map of objects.
+    /// Returns a map view of the entries under a prefix.
     public <T> PrefixMap<T> map(String prefix, Class<T> type) {
         return new PrefixMap<>(store, prefix, this::value, value -> object(value, type));
     }
 
-    /// The same of a type with parameters.
+    /// Like [#map(String, Class)], for a generic type.
     public <T> PrefixMap<T> map(String prefix, TypeReference<T> type) {
         return new PrefixMap<>(store, prefix, this::value, value -> object(value, type));
     }
 
-    /// What an object is stored as, for requests with conditions or a time to live.
+    /// Serializes an object, for use in requests with a condition or a TTL.
     ///
-    /// @throws ConcordException.InvalidRequest when the codec cannot write it
+    /// @throws ConcordException.InvalidRequest if the codec cannot serialize it
     public Value value(Object object) {
         try {
             return Value.json(codec.write(object));
@@ -66,17 +66,17 @@ public final class ObjectStore {
         }
     }
 
-    /// The object that a value is.
+    /// Deserializes a value.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
+    /// @throws ConcordException.InvalidRequest if the value does not match the type
     public <T> T object(Value value, Class<T> type) {
         return type.cast(read(value, type));
     }
 
-    /// The same of a type with parameters.
+    /// Deserializes a value to a generic type.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
-    @SuppressWarnings("unchecked") // the codec reads what the reference names
+    /// @throws ConcordException.InvalidRequest if the value does not match the type
+    @SuppressWarnings("unchecked") // the codec returns the referenced type
     public <T> T object(Value value, TypeReference<T> type) {
         return (T) read(value, type.getType());
     }

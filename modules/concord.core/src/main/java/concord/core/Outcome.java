@@ -1,11 +1,11 @@
 package concord.core;
 
-/// What became of a write: an answer that is expected, not a failure.
+/// The outcome of a write. All outcomes are expected results rather than failures.
 public enum Outcome {
-    /// It took effect.
+    /// The write took effect.
     DONE,
-    /// The key was absent or expired, and the write needs one that is there.
+    /// The write requires an existing key, but the key was absent or expired.
     NOT_FOUND,
-    /// The key is there, and its condition does not hold.
+    /// The key exists, but the condition does not hold.
     CONDITION_FAILED
 }

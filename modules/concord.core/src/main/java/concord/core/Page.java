@@ -3,12 +3,13 @@ package concord.core;
 import java.util.List;
 import java.util.Optional;
 
-/// A part of a [Range], all of one revision.
+/// One page of a [Range], read at a single revision.
 ///
-/// @param entries the entries in the range's order
-/// @param next where the next page begins, for [Range#after]; empty when nothing follows
-/// @param revision the revision that it shows; the next page asks for it with [Range#at] to see the
-///   same
+/// @param entries the entries, in the order of the range
+/// @param next the cursor to pass to [Range#after], which is the last key of this page; empty on
+///     the last page
+/// @param revision the revision that was read; pass it to [Range#at] to read further pages from the
+///     same snapshot
 public record Page(List<Entry> entries, Optional<Key> next, long revision) implements Result {
 
     /// Keeps a copy of the list.

@@ -2,9 +2,9 @@ package concord.core;
 
 import java.util.Optional;
 
-/// How a query finds its entries.
+/// The execution plan of a query.
 ///
-/// @param index the index that it uses; empty when it looks at every entry of a range of keys
-/// @param predicate the part of its predicate that the index answers
-/// @param range the keys that are looked at, where there is no index
+/// @param index the index used; empty if the query scans a key range
+/// @param predicate the part of the predicate that the index evaluates
+/// @param range the keys scanned if no index is used
 public record Plan(Optional<String> index, Optional<Predicate> predicate, Range range) {}

@@ -4,12 +4,13 @@ import concord.core.query.Pointer;
 import concord.core.query.PredicateJson;
 import java.util.List;
 
-/// What has to hold of a JSON document: of the value at a JSON Pointer (RFC 6901), or of several.
+/// A test on a JSON document, whose fields are addressed by JSON Pointer (RFC 6901).
 ///
-/// Of a field that is not there nothing holds but [#not], of a value of another type nothing but
-/// that and `!=`, of raw bytes nothing at all. Numbers are compared by their exact value (`1`
-/// equals `1.0`), texts by code points, `false` comes before `true`; objects and arrays are equal
-/// or not and in no order.
+/// A missing field matches only through [#not]. A field of a different type than the operand
+/// matches only `!=` or through [#not]. Raw values never match.
+///
+/// Numbers are compared by exact value (`1` equals `1.0`) and strings by code point; `false` is
+/// less than `true`. Objects and arrays support equality but are unordered.
 ///
 /// ```java
 /// Predicate.field("/age", Comparison.GREATER_OR_EQUAL, Value.of(18))
@@ -17,81 +18,82 @@ import java.util.List;
 /// ```
 public sealed interface Predicate {
 
-    /// How deep predicates may be within each other.
+    /// The maximum nesting depth.
     int MAX_DEPTH = 32;
 
-    /// How many values an [In] may have.
+    /// The maximum number of values in an [In].
     int MAX_VALUES = 500;
 
-    /// A comparison of a field.
+    /// Matches if a field satisfies a comparison.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not a JSON Pointer, or raw bytes
+    /// @throws ConcordException.InvalidRequest if `pointer` is not a JSON Pointer, or the operand
+    ///     is raw bytes
     static Predicate field(String pointer, Comparison comparison, Value operand) {
         return new Compare(pointer, comparison, operand);
     }
 
-    /// A field that equals a value.
+    /// Matches if a field equals the operand.
     static Predicate equal(String pointer, Value operand) {
         return new Compare(pointer, Comparison.EQUAL, operand);
     }
 
-    /// A field that equals one of some values.
+    /// Matches if a field equals any of the values.
     static Predicate in(String pointer, List<Value> values) {
         return new In(pointer, values);
     }
 
-    /// A field that is there, be it `null`.
+    /// Matches if a field is present, even if it is `null`.
     static Predicate exists(String pointer) {
         return new Exists(pointer);
     }
 
-    /// A field that is a text with this beginning.
+    /// Matches if a field is a string with the given prefix.
     static Predicate startsWith(String pointer, String beginning) {
         return new StartsWith(pointer, beginning);
     }
 
-    /// A field that is a text with this text in it, or an array with this element.
+    /// Matches if a field is a string with the given substring, or an array with the given element.
     static Predicate contains(String pointer, Value part) {
         return new Contains(pointer, part);
     }
 
-    /// The predicate of a JSON text: `{"field":"/age","op":">=","value":30}`, `{"and":[…]}`,
-    /// `{"or":[…]}`, `{"not":…}`. The operators are `=` `!=` `<` `<=` `>` `>=` `in` `exists`
+    /// Parses a predicate from JSON: `{"field":"/age","op":">=","value":30}`, `{"and":[…]}`,
+    /// `{"or":[…]}` or `{"not":…}`. The operators are `=` `!=` `<` `<=` `>` `>=` `in` `exists`
     /// `starts-with` `contains`.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is not a valid predicate
     static Predicate parse(String json) {
         return PredicateJson.read(Value.json(json).json(), "where");
     }
 
-    /// The predicate as JSON, which [#parse] reads.
+    /// Returns the JSON form that [#parse] accepts.
     default String toJson() {
         return PredicateJson.write(this);
     }
 
-    /// Both.
+    /// Returns the logical AND of this predicate and another.
     default Predicate and(Predicate other) {
         return new And(List.of(this, other));
     }
 
-    /// One or both.
+    /// Returns the logical OR of this predicate and another.
     default Predicate or(Predicate other) {
         return new Or(List.of(this, other));
     }
 
-    /// The opposite.
+    /// Returns the negation of this predicate.
     default Predicate not() {
         return new Not(this);
     }
 
-    /// How deep it is; one without others in it has 1.
+    /// Returns the nesting depth, which is 1 for a test of a single field.
     int depth();
 
-    /// A comparison of a field. `!=` holds for a field that is there and differs.
+    /// Compares a field. `!=` matches only if the field is present and differs.
     ///
-    /// @param pointer where the field is
-    /// @param comparison how
-    /// @param operand against what
+    /// @param pointer the field
+    /// @param comparison the operator
+    /// @param operand the right-hand operand
     record Compare(String pointer, Comparison comparison, Value operand) implements Predicate {
 
         /// Checks the pointer and the operand.
@@ -106,10 +108,10 @@ public sealed interface Predicate {
         }
     }
 
-    /// A field that equals one of some values.
+    /// Matches if a field equals any of the values.
     ///
-    /// @param pointer where the field is
-    /// @param values the values
+    /// @param pointer the field
+    /// @param values the accepted values
     record In(String pointer, List<Value> values) implements Predicate {
 
         /// Checks the pointer and the values, and keeps a copy.
@@ -131,9 +133,9 @@ public sealed interface Predicate {
         }
     }
 
-    /// A field that is there.
+    /// Matches if a field is present.
     ///
-    /// @param pointer where the field is
+    /// @param pointer the field
     record Exists(String pointer) implements Predicate {
 
         /// Checks the pointer.
@@ -147,16 +149,16 @@ public sealed interface Predicate {
         }
     }
 
-    /// A field that is a text with a beginning.
+    /// Matches if a field is a string with a given prefix.
     ///
-    /// @param pointer where the field is
-    /// @param beginning the beginning
+    /// @param pointer the field
+    /// @param beginning the prefix
     record StartsWith(String pointer, String beginning) implements Predicate {
 
         /// Checks the pointer.
         public StartsWith {
             Pointer.check(pointer);
-            var _ = Value.of(beginning); // refuses half of a surrogate pair
+            var _ = Value.of(beginning); // rejects an unpaired surrogate
         }
 
         @Override
@@ -165,10 +167,10 @@ public sealed interface Predicate {
         }
     }
 
-    /// A field that is a text with a text in it, or an array with an element.
+    /// Matches if a string field contains a substring, or an array field contains an element.
     ///
-    /// @param pointer where the field is
-    /// @param part the text or the element
+    /// @param pointer the field
+    /// @param part the substring or element
     record Contains(String pointer, Value part) implements Predicate {
 
         /// Checks the pointer and the part.
@@ -183,9 +185,9 @@ public sealed interface Predicate {
         }
     }
 
-    /// All of some; of none, it holds.
+    /// A conjunction, which is true if empty.
     ///
-    /// @param all the predicates
+    /// @param all the operands
     record And(List<Predicate> all) implements Predicate {
 
         /// Checks the depth and keeps a copy.
@@ -200,9 +202,9 @@ public sealed interface Predicate {
         }
     }
 
-    /// One of some, or more; of none, it does not hold.
+    /// A disjunction, which is false if empty.
     ///
-    /// @param any the predicates
+    /// @param any the operands
     record Or(List<Predicate> any) implements Predicate {
 
         /// Checks the depth and keeps a copy.
@@ -217,9 +219,9 @@ public sealed interface Predicate {
         }
     }
 
-    /// The opposite.
+    /// A negation.
     ///
-    /// @param predicate of what
+    /// @param predicate the operand
     record Not(Predicate predicate) implements Predicate {
 
         /// Checks the depth.

@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The entries below a prefix as a map from the rest of their keys to objects. Each call is one
-/// operation of the store, as durable and as consistent; nothing is cached.
+/// A map view of the entries under a prefix. An entry's name is its key without the prefix.
 ///
-/// @param <T> what the values are; a record's package must be open to
-///   `com.fasterxml.jackson.databind`
+/// Nothing is cached: each call is one store operation, with the store's durability and
+/// consistency.
+///
+/// @param <T> the value type; a record's package must be open to `com.fasterxml.jackson.databind`
 public final class PrefixMap<T> {
 
     private final Store store;
@@ -25,50 +26,50 @@ public final class PrefixMap<T> {
         this.read = read;
     }
 
-    /// The object of a name, or empty when there is none.
+    /// Returns the object stored under a name, or empty if absent.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
+    /// @throws ConcordException.InvalidRequest if the value does not match the type
     public Optional<T> get(String name) {
         return store.get(prefix + name).map(entry -> read.apply(entry.value()));
     }
 
-    /// Sets the object of a name.
+    /// Stores an object under a name.
     public void put(String name, T object) {
         store.put(prefix + name, write.apply(object));
     }
 
-    /// Sets the object of a name for a time.
+    /// Stores an object under a name, with a TTL.
     public void put(String name, T object, Duration ttl) {
         store.put(Put.of(prefix + name, write.apply(object)).ttl(ttl));
     }
 
-    /// Sets the object of a name that has none.
+    /// Stores an object unless the name is present.
     ///
-    /// @return false when it has one, which then stays
+    /// @return false if the name was present, in which case nothing changes
     public boolean putIfAbsent(String name, T object) {
         return store.put(Put.of(prefix + name, write.apply(object)).when(Condition.ABSENT)).done();
     }
 
-    /// Removes the object of a name.
+    /// Removes the object stored under a name.
     ///
-    /// @return false when there was none
+    /// @return false if the name was absent
     public boolean remove(String name) {
         return store.delete(prefix + name).existed();
     }
 
-    /// A copy in this process that follows it. To be closed.
+    /// Returns a local copy that a watch keeps up to date. The caller must close it.
     ///
-    /// @throws ConcordException.InvalidRequest when a value that is there does not fit the type
+    /// @throws ConcordException.InvalidRequest if an existing value does not match the type
     public WatchedMap<T> watched() {
         return new WatchedMap<>(store, prefix, read);
     }
 
-    /// How many there are.
+    /// Returns the number of entries.
     public long size() {
         return store.count(Range.prefix(prefix));
     }
 
-    /// All names with their objects, in the order of the names, as of one revision. To be closed.
+    /// Streams all entries at one revision, sorted by name. The caller must close the stream.
     public Stream<Map.Entry<String, T>> stream() {
         return store.stream(Range.prefix(prefix))
                 .map(entry ->

@@ -7,22 +7,22 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// Which entries to find, by key and by content; all that is given has to hold. Filters come before
-/// offset and limit; results are in the order of keys.
+/// An immutable query that selects entries by key and content. An entry must match all given
+/// filters. Offset and limit apply after filtering, and results are in key order.
 ///
-/// @param prefix what keys begin with
-/// @param suffix what keys end with
-/// @param contains what keys have in them
-/// @param pattern a regular expression of RE2 that is found in keys; anchor it with `^` and `$`
-/// @param from the first key
-/// @param to the last key, which is included
-/// @param where what has to hold of values
-/// @param descending whether the last key comes first
-/// @param offset how many matches to leave out
-/// @param limit how many to bring at most; without one, [Range#PAGE_ENTRIES]
-/// @param after the key after which to begin: a page's cursor
-/// @param keysOnly whether values are left out
-/// @param revision the revision as of which it is read, if not the newest
+/// @param prefix the required key prefix
+/// @param suffix the required key suffix
+/// @param contains a substring that keys must contain
+/// @param pattern an RE2 regular expression to find in keys; anchor it with `^` and `$`
+/// @param from the first key, inclusive
+/// @param to the last key, inclusive
+/// @param where the predicate that values must satisfy
+/// @param descending whether results are in descending key order
+/// @param offset the number of matches to skip
+/// @param limit the maximum number of results; defaults to [Range#PAGE_ENTRIES]
+/// @param after the page cursor: results start after this key
+/// @param keysOnly whether values are omitted
+/// @param revision the revision to read at; defaults to the latest
 public record Query(
         Optional<String> prefix,
         Optional<String> suffix,
@@ -38,9 +38,9 @@ public record Query(
         boolean keysOnly,
         OptionalLong revision) {
 
-    /// Checks limits, offset, revision and pattern.
+    /// Validates the limit, offset, revision and pattern.
     ///
-    /// @throws ConcordException.InvalidRequest when one of them is not allowed
+    /// @throws ConcordException.InvalidRequest if any of them is invalid
     public Query {
         if (offset < 0) {
             throw new ConcordException.InvalidRequest(
@@ -58,7 +58,7 @@ public record Query(
         prefix.ifPresent(Range::prefix);
     }
 
-    /// Every entry.
+    /// Returns a query that matches every entry.
     public static Query all() {
         return new Query(
                 Optional.empty(),
@@ -76,7 +76,7 @@ public record Query(
                 OptionalLong.empty());
     }
 
-    /// Whether it finds every entry there is, if neither offset nor limit cut it.
+    /// Returns whether this query matches every entry, disregarding offset and limit.
     public boolean isWhole() {
         return texts().allMatch(String::isEmpty)
                 && from.isEmpty()
@@ -84,8 +84,8 @@ public record Query(
                 && where.isEmpty();
     }
 
-    /// Whether it finds every entry only because a text to look for is empty, as an unset variable
-    /// is.
+    /// Returns whether this query matches every entry only because a key filter is an empty string,
+    /// as happens with an unset variable.
     public boolean isWholeByMistake() {
         return isWhole() && texts().findAny().isPresent();
     }
@@ -94,23 +94,23 @@ public record Query(
         return Stream.of(prefix, suffix, contains, pattern).flatMap(Optional::stream);
     }
 
-    /// The entries whose keys begin with a text.
+    /// Returns a query for the keys with the given prefix.
     public static Query withPrefix(String prefix) {
         return builder(all()).prefix(prefix).build();
     }
 
-    /// The query of a JSON text: `{"prefix"?, "suffix"?, "contains"?, "pattern"?, "range"?:
-    /// {"from", "to"}, "where"?, "order"?, "limit"?, "offset"?, "cursor"?, "keys_only"?,
-    /// "revision"?}`.
+    /// Parses a query from a JSON object. All fields are optional: `prefix`, `suffix`, `contains`,
+    /// `pattern`, `range` (an object with `from` and `to`), `where`, `order`, `limit`, `offset`,
+    /// `cursor`, `keys_only` and `revision`.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is not a valid query
     public static Query parse(String json) {
         return QueryJson.read(Value.json(json).json());
     }
 
-    /// The query as JSON, which [#parse] reads. Keys that are not text cannot be in it.
+    /// Returns the JSON form that [#parse] accepts.
     ///
-    /// @throws ConcordException.InvalidRequest when it has a key that is not text
+    /// @throws ConcordException.InvalidRequest if a key in the query is not valid UTF-8
     public String toJson() {
         return QueryJson.write(this);
     }
@@ -119,66 +119,66 @@ public record Query(
         return new Builder(query);
     }
 
-    /// The same query of keys that end with a text.
+    /// Returns a copy that matches only keys ending with `text`.
     public Query suffix(String text) {
         return builder(this).suffix(text).build();
     }
 
-    /// The same query of keys that have a text in them.
+    /// Returns a copy that matches only keys containing `text`.
     public Query contains(String text) {
         return builder(this).contains(text).build();
     }
 
-    /// The same query of keys in which a regular expression of RE2 is found.
+    /// Returns a copy that matches only keys in which an RE2 regular expression is found.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if the expression is invalid
     public Query pattern(String regularExpression) {
         return builder(this).pattern(regularExpression).build();
     }
 
-    /// The same query of keys from one to another, both included.
+    /// Returns a copy that matches only keys from `first` to `last`, inclusive.
     public Query range(Key first, Key last) {
         return builder(this).range(first, last).build();
     }
 
-    /// The same query of values of which a predicate holds.
+    /// Returns a copy with the given predicate on values.
     public Query where(Predicate predicate) {
         return builder(this).where(predicate).build();
     }
 
-    /// The same query, the last key first.
+    /// Returns a copy with the opposite order.
     public Query reversed() {
         return builder(this).descending(!descending).build();
     }
 
-    /// The same query without its first so many matches.
+    /// Returns a copy that skips the given number of matches.
     public Query offset(int matches) {
         return builder(this).offset(matches).build();
     }
 
-    /// The same query of at most so many matches.
+    /// Returns a copy limited to the given number of matches.
     public Query limit(int matches) {
         return builder(this).limit(matches).build();
     }
 
-    /// The same query, from behind a page's last key on.
+    /// Returns a copy that starts after `cursor`, the last key of the previous page.
     public Query after(Key cursor) {
         return builder(this).after(cursor).build();
     }
 
-    /// The same query without values.
+    /// Returns a copy that omits values.
     public Query withoutValues() {
         return builder(this).keysOnly().build();
     }
 
-    /// The same query as of a past revision.
+    /// Returns a copy that reads at a past revision.
     ///
-    /// @throws ConcordException.InvalidRequest when it is negative
+    /// @throws ConcordException.InvalidRequest if the revision is negative
     public Query at(long pastRevision) {
         return builder(this).at(pastRevision).build();
     }
 
-    /// Holds a query while one of its components changes.
+    /// A mutable copy of a query, used to replace one component.
     private static final class Builder {
         private Optional<String> prefix;
         private Optional<String> suffix;

@@ -5,17 +5,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// The keys between two bounds, in their order. Made with [#all], [#prefix], [#between] or
-/// [#closed]; each refinement is a new request. A range that ends before it begins is empty.
+/// An immutable request for an ordered range of keys. Create one with [#all], [#prefix], [#between]
+/// or [#closed]. A range that ends before it starts is empty.
 ///
-/// @param from the first key, if it has one
-/// @param to where it ends, if it ends
-/// @param toInclusive whether `to` itself belongs to it
-/// @param descending whether the last comes first
-/// @param limit how many entries at most; without one, a page has [#PAGE_ENTRIES] and a stream all
-/// @param after the key after which, in its direction, it begins: a page's cursor
-/// @param keysOnly whether values are left out
-/// @param revision the revision as of which it is read, if not the newest
+/// @param from the inclusive lower bound, if any
+/// @param to the upper bound, if any
+/// @param toInclusive whether the upper bound is inclusive
+/// @param descending whether results are in descending key order
+/// @param limit the maximum number of entries; by default [#PAGE_ENTRIES] for a page and unlimited
+///     for a stream
+/// @param after the page cursor: results start after this key, in the direction of iteration
+/// @param keysOnly whether values are omitted
+/// @param revision the revision to read at; defaults to the latest
 public record Range(
         Optional<Key> from,
         Optional<Key> to,
@@ -27,12 +28,12 @@ public record Range(
         OptionalLong revision)
         implements Operation {
 
-    /// How many entries a page has when no limit is given.
+    /// The default page size.
     public static final int PAGE_ENTRIES = 1_000;
 
-    /// Checks the limit and the revision.
+    /// Validates the limit and the revision.
     ///
-    /// @throws ConcordException.InvalidRequest when one of them is not allowed
+    /// @throws ConcordException.InvalidRequest if either is invalid
     public Range {
         if (limit.isPresent() && limit.getAsInt() < 1) {
             throw new ConcordException.InvalidRequest(
@@ -44,19 +45,19 @@ public record Range(
         }
     }
 
-    /// All keys.
+    /// Returns the range of all keys.
     public static Range all() {
         return of(Optional.empty(), Optional.empty(), false);
     }
 
-    /// Whether it has every key there is now, whatever its limit and its order.
+    /// Returns whether this range covers all current keys, disregarding limit and order.
     public boolean isWhole() {
         return from.isEmpty() && to.isEmpty() && after.isEmpty() && revision.isEmpty();
     }
 
-    /// The keys that begin with these bytes; all when there are none.
+    /// Returns the range of keys with a binary prefix. An empty prefix matches all keys.
     ///
-    /// @throws ConcordException.InvalidKey when there are more than a key can have
+    /// @throws ConcordException.InvalidKey if the prefix exceeds the maximum key length
     public static Range prefix(byte[] prefix) {
         if (prefix.length == 0) {
             return all();
@@ -64,29 +65,29 @@ public record Range(
         return of(Optional.of(Key.of(prefix)), StoredKey.endOfPrefix(prefix), false);
     }
 
-    /// The keys that begin with this text; all when it is empty.
+    /// Returns the range of keys with a string prefix. An empty prefix matches all keys.
     ///
-    /// @throws ConcordException.InvalidKey when it is longer than a key can be
+    /// @throws ConcordException.InvalidKey if the prefix exceeds the maximum key length
     public static Range prefix(String prefix) {
         return prefix.isEmpty() ? all() : prefix(Key.of(prefix).bytes());
     }
 
-    /// From a key on, up to and without another.
+    /// Returns the range between `from`, inclusive, and `to`, exclusive.
     public static Range between(Key from, Key to) {
         return of(Optional.of(from), Optional.of(to), false);
     }
 
-    /// From the key of a text on, up to and without another.
+    /// Returns the range between the string keys `from`, inclusive, and `to`, exclusive.
     public static Range between(String from, String to) {
         return between(Key.of(from), Key.of(to));
     }
 
-    /// From a key on, up to and with another.
+    /// Returns the range between `from` and `to`, both inclusive.
     public static Range closed(Key from, Key to) {
         return of(Optional.of(from), Optional.of(to), true);
     }
 
-    /// From a key on.
+    /// Returns the range of keys greater than or equal to `from`.
     public static Range from(Key from) {
         return of(Optional.of(from), Optional.empty(), false);
     }
@@ -103,14 +104,14 @@ public record Range(
                 OptionalLong.empty());
     }
 
-    /// The same range, the last key first.
+    /// Returns a copy with the opposite order.
     public Range reversed() {
         return new Range(from, to, toInclusive, !descending, limit, after, keysOnly, revision);
     }
 
-    /// The same range, at most so many entries of it.
+    /// Returns a copy limited to the given number of entries.
     ///
-    /// @throws ConcordException.InvalidRequest when it is less than 1
+    /// @throws ConcordException.InvalidRequest if the limit is less than 1
     public Range limit(int entries) {
         return new Range(
                 from,
@@ -123,20 +124,20 @@ public record Range(
                 revision);
     }
 
-    /// The same range, from behind a page's last key on.
+    /// Returns a copy that starts after `cursor`, the last key of the previous page.
     public Range after(Key cursor) {
         return new Range(
                 from, to, toInclusive, descending, limit, Optional.of(cursor), keysOnly, revision);
     }
 
-    /// The same range without values.
+    /// Returns a copy that omits values.
     public Range withoutValues() {
         return new Range(from, to, toInclusive, descending, limit, after, true, revision);
     }
 
-    /// The same range as of a past revision.
+    /// Returns a copy that reads at a past revision.
     ///
-    /// @throws ConcordException.InvalidRequest when it is negative
+    /// @throws ConcordException.InvalidRequest if the revision is negative
     public Range at(long pastRevision) {
         return new Range(
                 from,

@@ -1,11 +1,11 @@
 package concord.core;
 
-/// A new cluster of one member that was made from what this member had of an old one.
+/// The result of forming a new single-member cluster from a surviving member's data.
 ///
-/// @param oldCluster the id of the cluster that has lost its majority
-/// @param newCluster the id of the new one, whose only member is this one
-/// @param index the last entry of the old log that the new cluster has
+/// @param oldCluster the id of the cluster that lost its quorum
+/// @param newCluster the id of the new cluster
+/// @param index the index of the last log entry carried over
 /// @param revision the store's revision
-/// @param keys how many keys there are
+/// @param keys the number of keys
 public record Recovery(
         String oldCluster, String newCluster, long index, long revision, long keys) {}

@@ -1,8 +1,9 @@
 package concord.core;
 
-/// What a restore did.
+/// The result of a restore.
 ///
-/// @param revision the store's revision after it, above every one that the store or the backup had
-/// @param keys how many keys there are
-/// @param backup what was restored
+/// @param revision the store's new revision, greater than any earlier revision of the store or the
+///     backup
+/// @param keys the number of keys
+/// @param backup the restored backup
 public record Restored(long revision, long keys, Backup backup) {}

@@ -2,20 +2,20 @@ package concord.core;
 
 import java.util.Locale;
 
-/// The part a member plays in its cluster, in the terms of the Raft paper.
+/// The Raft role of a member.
 public enum Role {
     /// Orders the writes.
     LEADER,
     /// Replicates and votes.
     FOLLOWER,
-    /// Asks for votes.
+    /// Requests votes in an election.
     CANDIDATE,
     /// Replicates and does not vote.
     LEARNER,
     /// Has stopped serving.
     STOPPED;
 
-    /// The name in lower case, as HTTP and the metrics show it.
+    /// Returns the lower-case name used in HTTP responses and metrics.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// One thing that can be configured: its name, type, default and what is allowed.
+/// The definition of a setting: its name, type, default and allowed values.
 ///
-/// `http.port` in `concord.yaml` is `CONCORD_HTTP_PORT` in the environment and `--http-port` on the
-/// command line, and so for every setting.
+/// All settings follow one naming scheme: `http.port` in `concord.yaml` is `CONCORD_HTTP_PORT` in
+/// the environment and `--http-port` on the command line.
 ///
 /// @param <T> the type of the value
 public final class Setting<T> {
@@ -70,7 +70,7 @@ public final class Setting<T> {
         this.format = format;
     }
 
-    /// A setting that is a text matching `pattern`.
+    /// Defines a string setting that must match `pattern`.
     public static Setting<String> text(
             String name, String defaultValue, Pattern pattern, String allowed, String description) {
         return new Setting<>(
@@ -83,7 +83,7 @@ public final class Setting<T> {
                 text -> text);
     }
 
-    /// A setting that is a whole number from `min` to `max`.
+    /// Defines an integer setting from `min` to `max`.
     public static Setting<Integer> number(
             String name, int defaultValue, int min, int max, String description) {
         return new Setting<>(
@@ -96,7 +96,8 @@ public final class Setting<T> {
                 String::valueOf);
     }
 
-    /// A setting that is a whole number from `min` to `max`, or a word, which is the empty value.
+    /// Defines an integer setting from `min` to `max` that also accepts `word`, which yields an
+    /// empty value.
     public static Setting<OptionalInt> numberOr(
             String word, String name, int defaultValue, int min, int max, String description) {
         Setting<Integer> number = number(name, defaultValue, min, max, description);
@@ -113,7 +114,7 @@ public final class Setting<T> {
                 value -> value.isEmpty() ? word : String.valueOf(value.getAsInt()));
     }
 
-    /// A setting that is a size in bytes from `min` to `max`, such as `16MiB`.
+    /// Defines a size setting, such as `16MiB`, from `minBytes` to `maxBytes`.
     public static Setting<Long> size(
             String name, long defaultBytes, long minBytes, long maxBytes, String description) {
         return new Setting<>(
@@ -130,9 +131,9 @@ public final class Setting<T> {
                 Setting::sizeText);
     }
 
-    /// A setting that is a size in bytes from `min` to `max`, or a part of the heap's largest size,
-    /// such as `6%`, which is its default: so one that bounds what is in memory fits every heap. A
-    /// part that is less than `min` is `min`, and one that is more than `max` is `max`.
+    /// Defines a size setting from `minBytes` to `maxBytes` that also accepts a percentage of the
+    /// maximum heap, such as `6%`. The default is a percentage, so that a memory limit suits any
+    /// heap. Percentages are clamped to the bounds.
     public static Setting<Long> sizeOfHeap(
             String name, int defaultPercent, long minBytes, long maxBytes, String description) {
         Setting<Long> size = size(name, minBytes, minBytes, maxBytes, description);
@@ -164,7 +165,7 @@ public final class Setting<T> {
                 size.format);
     }
 
-    /// A setting that is a time from `min` to `max`, such as `5s`.
+    /// Defines a duration setting, such as `5s`, from `min` to `max`.
     public static Setting<Duration> duration(
             String name, Duration defaultValue, Duration min, Duration max, String description) {
         return new Setting<>(
@@ -181,7 +182,7 @@ public final class Setting<T> {
                 Setting::durationText);
     }
 
-    /// A setting that is a path of the file system.
+    /// Defines a file system path setting.
     public static Setting<Path> path(String name, Path defaultValue, String description) {
         return new Setting<>(
                 name,
@@ -193,7 +194,7 @@ public final class Setting<T> {
                 Path::toString);
     }
 
-    /// A setting that is a path, or the empty path for none.
+    /// Defines an optional path setting. The empty path means unset.
     public static Setting<Path> optionalPath(String name, String description) {
         return new Setting<>(
                 name,
@@ -205,8 +206,8 @@ public final class Setting<T> {
                 Path::toString);
     }
 
-    /// A setting that is one of the constants of an enum, in lower case. The beginning of a word is
-    /// enough, as `warn` is of `warning`, if it has four letters and no other word begins so.
+    /// Defines a setting whose values are the lower-case constants of an enum. An unambiguous
+    /// prefix of at least four letters is accepted, such as `warn` for `warning`.
     public static <E extends Enum<E>> Setting<E> choice(
             String name, E defaultValue, String description) {
         List<E> constants = Arrays.asList(defaultValue.getDeclaringClass().getEnumConstants());
@@ -222,7 +223,7 @@ public final class Setting<T> {
                 Setting::lower);
     }
 
-    /// A setting that is `true` or `false`.
+    /// Defines a boolean setting.
     public static Setting<Boolean> flag(String name, boolean defaultValue, String description) {
         return new Setting<>(
                 name,
@@ -234,44 +235,45 @@ public final class Setting<T> {
                 String::valueOf);
     }
 
-    /// The name, such as `http.port`.
+    /// Returns the name, such as `http.port`.
     public String name() {
         return name;
     }
 
-    /// One sentence for people.
+    /// Returns a short human-readable description.
     public String description() {
         return description;
     }
 
-    /// What values are allowed, for people.
+    /// Returns a human-readable description of the allowed values.
     public String allowed() {
         return allowed;
     }
 
-    /// The value when none is given.
+    /// Returns the default value.
     public T defaultValue() {
         return defaultValue;
     }
 
-    /// The default as it would be written in a file.
+    /// Returns the default as it would be written in a configuration file.
     public String defaultText() {
         return defaultText;
     }
 
-    /// The environment variable: `CONCORD_HTTP_PORT`.
+    /// Returns the environment variable, such as `CONCORD_HTTP_PORT`.
     public String environmentVariable() {
         return "CONCORD_" + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }
 
-    /// The command line option: `--http-port`.
+    /// Returns the command line option, such as `--http-port`.
     public String option() {
         return "--" + name.replace('.', '-');
     }
 
-    /// The value of a text.
+    /// Parses and validates a value.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not allowed, with the name and what is
+    /// @throws ConcordException.InvalidRequest if it is invalid; the message names the setting and
+    ///     the allowed values
     public T parse(String text) {
         try {
             T value = parser.apply(Typed.text(text));
@@ -282,14 +284,14 @@ public final class Setting<T> {
             throw new ConcordException.InvalidRequest(
                     name + " is '" + Typed.shown(text) + "'; " + e.getMessage(), e);
         } catch (IllegalArgumentException | ArithmeticException e) {
-            // refused below, as it was given
+            // rejected below, quoting the original input
         }
         throw refused(text);
     }
 
-    /// The value, when it is allowed.
+    /// Validates and returns a value.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not, with the name and what is
+    /// @throws ConcordException.InvalidRequest if it is invalid
     T checked(T value) {
         if (!check.test(value)) {
             throw refused(format.apply(value));
@@ -323,7 +325,7 @@ public final class Setting<T> {
         return meant.getFirst();
     }
 
-    /// What has no short form, and is therefore not allowed, is told in ISO 8601.
+    /// Formats a duration, falling back to ISO 8601 for invalid values that have no short form.
     private static String durationText(Duration time) {
         if (time.toNanosPart() == 0) {
             return time.toSeconds() + "s";

@@ -15,17 +15,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How a member is configured: immutable, complete and valid. Whatever is not set has its default.
+/// The immutable, validated configuration of a member. Unset settings have their defaults.
 ///
-/// The constants here are core's own; an engine or a server that is linked brings more of them, and
-/// [#known()] lists them all.
+/// Only the settings of the core module are constants of this class. Linked engines, servers and
+/// observers define others, such as `raft.*`, `http.*` and `audit.*`. Set those by name with
+/// [#parse(Map)], and use [#toBuilder()] to combine both styles. [#known()] lists all settings.
 public final class Settings {
 
-    /// What an asynchronous write does when too much waits to be committed.
+    /// The behaviour of an asynchronous write when too many writes are pending.
     public enum WhenFull {
-        /// Wait for room, at most the operation's time-out.
+        /// Waits for capacity, up to the operation's timeout.
         WAIT,
-        /// Fail at once with `OVERLOADED`.
+        /// Fails immediately with `OVERLOADED`.
         REJECT
     }
 
@@ -54,14 +55,14 @@ public final class Settings {
                     Path.of("data"),
                     "The directory of the log and the snapshots, created if missing.");
 
-    /// `read.consistency`: the level of reads that name none.
+    /// `read.consistency`: the default consistency level of reads.
     public static final Setting<Consistency> READ_CONSISTENCY =
             Setting.choice(
                     "read.consistency",
                     Consistency.LEADER,
                     "The default consistency level of reads.");
 
-    /// `limits.value-max-bytes`: the largest value.
+    /// `limits.value-max-bytes`: the maximum size of a value.
     public static final Setting<Long> VALUE_MAX_BYTES =
             Setting.size(
                     "limits.value-max-bytes",
@@ -70,7 +71,7 @@ public final class Settings {
                     256L << 20,
                     "The largest value accepted.");
 
-    /// `limits.operation-timeout`: how long a call waits that names no time.
+    /// `limits.operation-timeout`: the default timeout of an operation.
     public static final Setting<Duration> OPERATION_TIMEOUT =
             Setting.duration(
                     "limits.operation-timeout",
@@ -79,7 +80,7 @@ public final class Settings {
                     Duration.ofHours(1),
                     "The default timeout of an operation.");
 
-    /// `limits.pending-max-bytes`: how much may wait to be committed.
+    /// `limits.pending-max-bytes`: the maximum total size of uncommitted writes.
     public static final Setting<Long> PENDING_MAX_BYTES =
             Setting.sizeOfHeap(
                     "limits.pending-max-bytes",
@@ -88,7 +89,7 @@ public final class Settings {
                     4L << 30,
                     "How many bytes of writes may wait to be committed before callers wait too.");
 
-    /// `limits.store-max-bytes`: how much the store may hold in memory.
+    /// `limits.store-max-bytes`: the memory limit of the store.
     public static final Setting<Long> STORE_MAX_BYTES =
             Setting.sizeOfHeap(
                     "limits.store-max-bytes",
@@ -98,7 +99,7 @@ public final class Settings {
                     "The memory limit for keys and values; above it, only writes that free memory"
                             + " are accepted. The lowest limit among the members applies.");
 
-    /// `limits.when-full`: what an asynchronous write does when that much waits.
+    /// `limits.when-full`: how an asynchronous write behaves when [#PENDING_MAX_BYTES] is reached.
     public static final Setting<WhenFull> WHEN_FULL =
             Setting.choice(
                     "limits.when-full",
@@ -106,7 +107,7 @@ public final class Settings {
                     "Whether an asynchronous write waits or fails when limits.pending-max-bytes is"
                             + " reached.");
 
-    /// `batch.max`: the most operations of a bulk or a transaction.
+    /// `batch.max`: the maximum number of operations in a bulk request or a transaction.
     public static final Setting<Integer> BATCH_MAX =
             Setting.number(
                     "batch.max",
@@ -133,7 +134,7 @@ public final class Settings {
                     Duration.ofDays(365),
                     "How long past revisions stay readable and watchable, whatever their number.");
 
-    /// `history.max-bytes`: how much memory the history may keep.
+    /// `history.max-bytes`: the memory limit of the history.
     public static final Setting<Long> HISTORY_MAX_BYTES =
             Setting.sizeOfHeap(
                     "history.max-bytes",
@@ -143,7 +144,7 @@ public final class Settings {
                     "The approximate memory limit of the history; it overrides retention by age and"
                             + " by number.");
 
-    /// `compression.min-bytes`: from which size on values are deflated.
+    /// `compression.min-bytes`: the size threshold for compressing values.
     public static final Setting<Long> COMPRESSION_MIN_BYTES =
             Setting.size(
                     "compression.min-bytes",
@@ -152,7 +153,7 @@ public final class Settings {
                     256L << 20,
                     "The size from which values are compressed, if that makes them smaller.");
 
-    /// `compression.level`: how hard deflate tries.
+    /// `compression.level`: the deflate level.
     public static final Setting<Integer> COMPRESSION_LEVEL =
             Setting.number(
                     "compression.level",
@@ -161,12 +162,12 @@ public final class Settings {
                     9,
                     "The deflate level: 1 is fastest, 9 compresses best.");
 
-    /// `auth.enabled`: whether whoever comes from outside needs a token.
+    /// `auth.enabled`: whether remote callers need a token.
     public static final Setting<Boolean> AUTH_ENABLED =
             Setting.flag(
                     "auth.enabled", false, "Whether every call over the network needs a token.");
 
-    /// `limits.token-rate`: how many calls a second over the network a token has at each member.
+    /// `limits.token-rate`: the maximum remote calls per second, per token and member.
     public static final Setting<Integer> TOKEN_RATE =
             Setting.number(
                     "limits.token-rate",
@@ -181,7 +182,7 @@ public final class Settings {
             Setting.optionalPath(
                     "backup.dir", "The directory of backups; defaults to 'backups' in data.dir.");
 
-    /// `backup.interval`: how often the leader makes a backup by itself.
+    /// `backup.interval`: the interval between scheduled backups on the leader.
     public static final Setting<Duration> BACKUP_INTERVAL =
             Setting.duration(
                     "backup.interval",
@@ -191,7 +192,7 @@ public final class Settings {
                     "How often the leader creates a backup and deletes old ones; 0s disables"
                             + " this.");
 
-    /// `backup.keep-count`: how many backups stay whatever their age.
+    /// `backup.keep-count`: the number of backups to keep regardless of age.
     public static final Setting<Integer> BACKUP_KEEP_COUNT =
             Setting.number(
                     "backup.keep-count",
@@ -200,7 +201,7 @@ public final class Settings {
                     100_000,
                     "How many of the newest backups are kept, regardless of age.");
 
-    /// `backup.keep-days`: how long backups stay whatever their number.
+    /// `backup.keep-days`: the number of days to keep backups regardless of their number.
     public static final Setting<Integer> BACKUP_KEEP_DAYS =
             Setting.number(
                     "backup.keep-days",
@@ -239,7 +240,7 @@ public final class Settings {
         this.values = Map.copyOf(values);
     }
 
-    /// Every setting that something linked here understands, in the order of their names.
+    /// Returns the settings of all linked modules, sorted by name.
     public static List<Setting<?>> known() {
         return Stream.of(
                         CORE.stream(),
@@ -252,25 +253,25 @@ public final class Settings {
     }
 
     private static <P> Stream<P> linked(Class<P> provider) {
-        // The call names the class literally where it must: `uses` is checked against the caller.
+        // ServiceLoader checks `uses` against the calling module.
         return ServiceLoader.load(provider).stream().map(Supplier::get);
     }
 
-    /// All defaults.
+    /// Returns the default settings.
     public static Settings defaults() {
         return builder().build();
     }
 
-    /// A builder that starts from the defaults.
+    /// Returns a builder initialized with the defaults.
     public static Builder builder() {
         return new Builder(Map.of());
     }
 
-    /// The settings of texts, as they stand in a file or in the environment.
+    /// Parses settings from strings, as written in a file or the environment.
     ///
-    /// @param texts setting names to values
-    /// @throws ConcordException.InvalidRequest when a name is unknown or a value not allowed; the
-    ///   message lists every such fault, one a line
+    /// @param texts the values by setting name
+    /// @throws ConcordException.InvalidRequest if a name is unknown or a value is invalid; the
+    ///     message lists all errors, one per line
     public static Settings parse(Map<String, String> texts) {
         Map<String, Setting<?>> known = new TreeMap<>();
         known().forEach(setting -> known.put(setting.name(), setting));
@@ -301,20 +302,20 @@ public final class Settings {
         return name + " is not a setting; known settings are " + String.join(", ", names);
     }
 
-    /// The value of a setting.
+    /// Returns the value of a setting.
     public <T> T get(Setting<T> setting) {
-        @SuppressWarnings("unchecked") // a builder and parse() put nothing but a T under its name
+        @SuppressWarnings("unchecked") // the builder and parse() store only a T under this name
         @Nullable T value = (T) values.get(setting.name());
         return value == null ? setting.defaultValue() : value;
     }
 
-    /// The directory that a member keeps backups in.
+    /// Returns the effective backup directory.
     public Path backupDirectory() {
         Path chosen = get(BACKUP_DIR);
         return chosen.toString().isEmpty() ? get(DATA_DIR).resolve("backups") : chosen;
     }
 
-    /// A builder that starts from these.
+    /// Returns a builder initialized with these settings.
     public Builder toBuilder() {
         return new Builder(values);
     }
@@ -336,7 +337,7 @@ public final class Settings {
             return this;
         }
 
-        /// The settings.
+        /// Builds the settings.
         public Settings build() {
             return new Settings(values);
         }

@@ -1,13 +1,14 @@
 package concord.core;
 
-/// The one condition that a put or a delete can have.
+/// Enforces that a put or a delete has at most one condition.
 final class SoleCondition {
 
     private SoleCondition() {}
 
-    /// The condition of a write that is given another one. [Condition#ALWAYS] takes it away.
+    /// Returns the condition of a write after `next` is set. [Condition#ALWAYS] clears it.
     ///
-    /// @throws ConcordException.InvalidRequest when it has one that would be forgotten
+    /// @throws ConcordException.InvalidRequest if `next` would silently replace a different
+    ///     condition
     static Condition of(Condition given, Condition next) {
         boolean isForgotten =
                 !given.equals(Condition.ALWAYS)

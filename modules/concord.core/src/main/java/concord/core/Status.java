@@ -2,19 +2,19 @@ package concord.core;
 
 import java.util.Optional;
 
-/// What a member knows of itself at one moment.
+/// A snapshot of a member's status.
 ///
 /// @param node the member's name
 /// @param role its role
-/// @param leader the leader's name, where one is known
+/// @param leader the leader's name, if known
 /// @param term the Raft term
 /// @param commitIndex the last log index known to be committed
-/// @param appliedIndex the last log index applied here
+/// @param appliedIndex the last log index applied on this member
 /// @param ready whether it serves reads and writes
-/// @param problem why it does not, for people
+/// @param problem a human-readable reason if it is not ready
 /// @param revision the store's revision
-/// @param keys how many keys there are
-/// @param bytes how many bytes their keys and values have
+/// @param keys the number of keys
+/// @param bytes the total size of keys and values
 public record Status(
         String node,
         Role role,

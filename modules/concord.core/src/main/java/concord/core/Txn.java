@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Compares, and two lists of operations: the first is executed when all compares hold, else the
-/// second, in order, each operation seeing what those before it did. All writes have one revision.
+/// An atomic if-then-else transaction. If all compares hold, the `success` operations run;
+/// otherwise the `failure` operations do. Operations run in order and see the effects of earlier
+/// ones. All writes share one revision.
 ///
 /// ```java
 /// Txn.when("account/a", Condition.version(3))
@@ -15,34 +16,33 @@ import java.util.stream.Stream;
 ///         .otherwise(Get.of("account/a"));
 /// ```
 ///
-/// @param compares what has to hold
-/// @param success executed when all of it does
-/// @param failure executed when something does not
-/// @param idempotencyKey makes a repeated transaction answer as the first did, instead of executing
-///   it again; remembered for 15 minutes, as long as it is among the newest 100 000, which have 64
-///   MiB of answers together
+/// @param compares the conditions to evaluate
+/// @param success the operations to run if all conditions hold
+/// @param failure the operations to run otherwise
+/// @param idempotencyKey makes a retry return the original result instead of running again; results
+///     are retained for 15 minutes, up to the newest 100,000 and 64 MiB in total
 public record Txn(
         List<Compare> compares,
         List<Operation> success,
         List<Operation> failure,
         Optional<String> idempotencyKey) {
 
-    /// The longest idempotency key, in bytes of UTF-8.
+    /// The maximum length of an idempotency key, in UTF-8 bytes.
     public static final int IDEMPOTENCY_KEY_MAX_BYTES = 255;
 
-    /// The most bytes that the entries of all results may have together, and those of
-    /// [Store#getAll]: 64 MiB. One entry alone may always be read.
+    /// The maximum total size of the entries returned by a transaction or by [Store#getAll]: 64
+    /// MiB. A single entry can always be read.
     public static final long RESULTS_MAX_BYTES = 64L << 20;
 
-    /// What an entry counts besides its key and its value.
+    /// The overhead charged per entry, in addition to its key and value.
     private static final long RESULT_BYTES = 128;
 
-    /// How much an entry counts towards [#RESULTS_MAX_BYTES].
+    /// Returns the size that an entry contributes to [#RESULTS_MAX_BYTES].
     public static long resultBytes(Entry entry) {
         return RESULT_BYTES + entry.key().length() + entry.value().length();
     }
 
-    /// What has to hold of a key.
+    /// A condition on one key.
     ///
     /// @param key the key
     /// @param condition the condition
@@ -78,51 +78,51 @@ public record Txn(
         }
     }
 
-    /// A transaction without compares.
+    /// Returns an unconditional transaction.
     public static Txn of(Operation... operations) {
         return new Txn(List.of(), List.of(operations), List.of(), Optional.empty());
     }
 
-    /// A transaction that begins with a compare; more follow with [#and].
+    /// Starts a transaction with one compare. Add more with [#and].
     public static Txn when(Key key, Condition condition) {
         return new Txn(
                 List.of(new Compare(key, condition)), List.of(), List.of(), Optional.empty());
     }
 
-    /// A transaction that begins with a compare of the key of this text.
+    /// Starts a transaction with one compare on a string key.
     public static Txn when(String key, Condition condition) {
         return when(Key.of(key), condition);
     }
 
-    /// The same, if one more condition holds.
+    /// Returns a copy with an additional compare.
     public Txn and(Key key, Condition condition) {
         List<Compare> more = new ArrayList<>(compares);
         more.add(new Compare(key, condition));
         return new Txn(more, success, failure, idempotencyKey);
     }
 
-    /// The same, if one more condition holds.
+    /// Returns a copy with an additional compare on a string key.
     public Txn and(String key, Condition condition) {
         return and(Key.of(key), condition);
     }
 
-    /// The same with these operations when all compares hold.
+    /// Returns a copy that runs the given operations if all compares hold.
     public Txn then(Operation... operations) {
         return new Txn(compares, List.of(operations), failure, idempotencyKey);
     }
 
-    /// The same with these operations when a compare does not hold.
+    /// Returns a copy that runs the given operations if any compare fails.
     public Txn otherwise(Operation... operations) {
         return new Txn(compares, success, List.of(operations), idempotencyKey);
     }
 
-    /// Whether it can change nothing, whichever of its lists is executed.
+    /// Returns whether both branches are read-only.
     public boolean onlyReads() {
         return Stream.concat(success.stream(), failure.stream())
                 .allMatch(operation -> operation instanceof Get || operation instanceof Range);
     }
 
-    /// The same, executed once however often it is sent with this key.
+    /// Returns a copy with an idempotency key, so that retries do not run it again.
     public Txn once(String key) {
         return new Txn(compares, success, failure, Optional.of(key));
     }

@@ -5,48 +5,47 @@ import concord.core.value.Json;
 import concord.core.value.StoredValue;
 import java.nio.ByteBuffer;
 
-/// What is stored under a key: any JSON value, or raw bytes. A stored JSON `null` is a value.
+/// An immutable stored value: any JSON value, including `null`, or raw bytes.
 ///
-/// Immutable. JSON is kept as the text that was given, without white space, so no digit of a number
-/// is lost.
+/// JSON is stored as the original text without white space, so numbers lose no precision.
 ///
-/// Two values are equal when their kind and their bytes are; `1` and `1.0` are not.
+/// Two values are equal if they have the same kind and the same bytes; `1` does not equal `1.0`.
 public sealed interface Value permits StoredValue {
 
-    /// The JSON value that this text is.
+    /// Parses a JSON value from a string.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not exactly one JSON value
+    /// @throws ConcordException.InvalidRequest if the input is not exactly one JSON value
     static Value json(String text) {
         return StoredValue.json(Json.minify(text));
     }
 
-    /// The JSON value that this UTF-8 text is.
+    /// Parses a JSON value from UTF-8 bytes.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not exactly one JSON value
+    /// @throws ConcordException.InvalidRequest if the input is not exactly one JSON value
     static Value json(byte[] utf8) {
         return json(utf8, 0, utf8.length);
     }
 
-    /// The JSON value that a part of a UTF-8 text is.
+    /// Parses a JSON value from a slice of UTF-8 bytes.
     ///
-    /// @param from where it begins
-    /// @param length how many bytes it has
-    /// @throws ConcordException.InvalidRequest when it is not exactly one JSON value
+    /// @param from the offset of the slice
+    /// @param length its length in bytes
+    /// @throws ConcordException.InvalidRequest if the slice is not exactly one JSON value
     static Value json(byte[] utf8, int from, int length) {
         return StoredValue.json(Json.minify(utf8, from, length));
     }
 
-    /// The JSON value that this tree is.
+    /// Returns the value for a JSON tree.
     static Value json(JsonNode tree) {
         return StoredValue.json(Json.write(tree));
     }
 
-    /// The value of an object: a value is itself, `byte[]` is raw bytes, and of anything else
-    /// Jackson makes JSON: a record, a POJO, a collection, a string, a number. Times are texts, as
-    /// `2026-12-24T18:00:00Z` and `PT15M`. A record's package must be open to
-    /// `com.fasterxml.jackson.databind`.
+    /// Converts an object to a value. A `Value` is returned unchanged and a `byte[]` becomes a raw
+    /// value. Jackson serializes anything else, such as a record, POJO, collection, string or
+    /// number, to JSON. Times and durations become strings such as `2026-12-24T18:00:00Z` and
+    /// `PT15M`. A record's package must be open to `com.fasterxml.jackson.databind`.
     ///
-    /// @throws ConcordException.InvalidRequest when Jackson cannot write it
+    /// @throws ConcordException.InvalidRequest if Jackson cannot serialize the object
     static Value of(Object object) {
         if (object instanceof Value value) {
             return value;
@@ -54,31 +53,31 @@ public sealed interface Value permits StoredValue {
         return object instanceof byte[] bytes ? raw(bytes) : StoredValue.json(Json.write(object));
     }
 
-    /// Raw bytes, which are copied.
+    /// Returns a raw value with a copy of the given bytes.
     static Value raw(byte[] bytes) {
         return StoredValue.raw(bytes.clone());
     }
 
-    /// Whether this is JSON, not raw bytes.
+    /// Returns whether this value is JSON rather than raw bytes.
     boolean isJson();
 
-    /// How many bytes the value has: of its JSON text in UTF-8 without white space, or raw.
+    /// Returns the length of the raw bytes, or of the minified JSON in UTF-8.
     int length();
 
-    /// A copy of the bytes.
+    /// Returns a copy of the bytes.
     byte[] bytes();
 
-    /// The bytes, uncopied and read-only.
+    /// Returns a read-only view of the bytes.
     ByteBuffer buffer();
 
-    /// The JSON as a tree.
+    /// Returns the JSON as a tree.
     ///
-    /// @throws ConcordException.InvalidRequest when the value is raw bytes
+    /// @throws ConcordException.InvalidRequest if the value is raw bytes
     JsonNode json();
 
-    /// The object of that type that [#of] made this value of. Names that the type does not have are
-    /// left out, so that an application of an earlier version reads what a later one has written.
+    /// Converts this value to the given type; the inverse of [#of]. Unknown properties are ignored,
+    /// so an older version of an application can read values written by a newer one.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
+    /// @throws ConcordException.InvalidRequest if the value does not match the type
     <T> T as(Class<T> type);
 }

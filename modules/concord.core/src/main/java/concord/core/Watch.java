@@ -7,21 +7,21 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Which changes to hear of. Made with [#all], [#key], [#prefix] or [#range]; each refinement is a
-/// new request.
+/// An immutable description of the changes to watch. Create one with [#all], [#key], [#prefix] or
+/// [#range].
 ///
-/// @param range the keys
-/// @param types the types of changes
-/// @param pattern a regular expression of RE2 that is found in keys; anchor it with `^` and `$`
-/// @param from the revision to begin with, past ones from history, at most the next; if none is
-///   given, the next
+/// @param range the keys to watch
+/// @param types the types of change to deliver
+/// @param pattern an RE2 regular expression to find in keys; anchor it with `^` and `$`
+/// @param from the first revision to deliver, at most the store's next revision, which is the
+///     default; past revisions are replayed from the history
 public record Watch(
         Range range, Set<Change.Type> types, Optional<String> pattern, OptionalLong from) {
 
-    /// Checks the range, of which only the bounds count, and the pattern.
+    /// Validates the components.
     ///
-    /// @throws ConcordException.InvalidRequest when the range has more than bounds, or there are no
-    ///   types, or the revision is not positive, or the pattern is none
+    /// @throws ConcordException.InvalidRequest if the range specifies anything but bounds, `types`
+    ///     is empty, the revision is not positive, or the pattern is invalid
     public Watch {
         types = Set.copyOf(types);
         if (types.isEmpty()) {
@@ -44,46 +44,46 @@ public record Watch(
         }
     }
 
-    /// Every key.
+    /// Returns a watch on all keys.
     public static Watch all() {
         return range(Range.all());
     }
 
-    /// One key.
+    /// Returns a watch on one key.
     public static Watch key(Key key) {
         return range(Range.closed(key, key));
     }
 
-    /// The key of this text.
+    /// Returns a watch on one string key.
     public static Watch key(String key) {
         return key(Key.of(key));
     }
 
-    /// The keys that begin with this text; all when it is empty.
+    /// Returns a watch on the keys with a prefix. An empty prefix matches all keys.
     public static Watch prefix(String prefix) {
         return range(Range.prefix(prefix));
     }
 
-    /// The keys of a range.
+    /// Returns a watch on a range of keys.
     public static Watch range(Range range) {
         return new Watch(
                 range, EnumSet.allOf(Change.Type.class), Optional.empty(), OptionalLong.empty());
     }
 
-    /// The same watch of these types alone.
+    /// Returns a copy that delivers only the given types of change.
     public Watch only(Change.Type first, Change.Type... more) {
         return new Watch(range, EnumSet.of(first, more), pattern, from);
     }
 
-    /// The same watch of keys in which a regular expression of RE2 is found. It is matched in
-    /// linear time; keys that are not text are not heard of.
+    /// Returns a copy that matches only keys in which an RE2 regular expression is found. Matching
+    /// takes linear time; keys that are not valid UTF-8 never match.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if the expression is invalid
     public Watch pattern(String regularExpression) {
         return new Watch(range, types, Optional.of(regularExpression), from);
     }
 
-    /// The same watch from a revision on.
+    /// Returns a copy that starts at the given revision.
     public Watch from(long revision) {
         return new Watch(range, types, pattern, OptionalLong.of(revision));
     }

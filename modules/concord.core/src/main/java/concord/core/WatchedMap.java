@@ -10,14 +10,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// A copy of a [PrefixMap] in this process that follows it: for what is read far more often than it
-/// changes, such as feature flags. A read asks nobody; it shows what was there a moment ago or,
-/// while no server answers, what was there last.
+/// A local copy of a [PrefixMap] that a watch keeps up to date. It suits read-mostly data such as
+/// feature flags. Reads never contact the store and may be slightly stale; while no server is
+/// reachable, they return the last known state.
 ///
-/// A value that comes later and does not fit the type leaves the object before it in its place, and
-/// a line in the log.
+/// An update that does not match the type is logged, and the previous object is retained.
 ///
-/// @param <T> what the values are
+/// @param <T> the value type
 public final class WatchedMap<T> implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord");
@@ -42,18 +41,19 @@ public final class WatchedMap<T> implements AutoCloseable {
                 Thread.ofVirtual().name("concord-follow " + prefix).start(() -> follow(next));
     }
 
-    /// The object of a name, or empty when there is none.
+    /// Returns the object stored under a name, or empty if absent.
     public Optional<T> get(String name) {
         return Optional.ofNullable(objects.get(name));
     }
 
-    /// All names with their objects, in the order of the names.
+    /// Returns a copy of all entries, sorted by name.
     public Map<String, T> all() {
         return new TreeMap<>(objects);
     }
 
-    /// Has somebody hear of each change from now on, one after the other: the name, and the object
-    /// that it has now, empty when it is gone. He should be quick, for the copy waits for him.
+    /// Registers a listener for subsequent changes. It is called sequentially with the name and the
+    /// new object, which is empty after a removal. Listeners should return quickly, because they
+    /// delay further updates.
     public void onChange(BiConsumer<String, Optional<T>> listener) {
         listeners.add(listener);
     }
@@ -83,9 +83,9 @@ public final class WatchedMap<T> implements AutoCloseable {
         }
     }
 
-    /// Takes over what is there now, where the history does not tell how it came.
+    /// Reloads the current state after the watch has fallen behind the history.
     ///
-    /// @return the revision to go on from
+    /// @return the revision to resume from
     private long again(long next) {
         try {
             Page page = list();
@@ -140,11 +140,11 @@ public final class WatchedMap<T> implements AutoCloseable {
         try {
             Thread.sleep(RETRY);
         } catch (InterruptedException e) {
-            // it is closed
+            // interrupted by close()
         }
     }
 
-    /// Stops to follow. What was there stays readable.
+    /// Stops receiving updates. The last state remains readable.
     @Override
     public void close() {
         closed = true;

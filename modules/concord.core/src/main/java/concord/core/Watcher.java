@@ -3,35 +3,35 @@ package concord.core;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A watch under way: brings changes in the order of revisions, without gap and without duplicate.
+/// An active watch, which delivers changes in revision order without gaps or duplicates.
 ///
-/// One thread at a time may wait for changes; any may close it. A watcher that nobody reads costs
-/// no memory and slows no write: it reads from the store's history when it is asked. When that no
-/// longer reaches back to where it stands, it ends with [ConcordException.Compacted], which names
-/// the revision to begin again from.
+/// Only one thread at a time may wait for changes; any thread may close the watcher.
+///
+/// A watcher reads from the store's history on demand, so a slow consumer neither accumulates a
+/// buffer nor delays writes. If it falls behind the retained history, it ends with
+/// [ConcordException.Compacted], which reports the revision to restart from.
 public interface Watcher extends AutoCloseable {
 
-    /// Waits for the next revision that changed something wanted.
+    /// Waits for the next revision with a matching change.
     ///
-    /// @throws ConcordException.Compacted when it has been forgotten
-    /// @throws ConcordException.Unavailable when the watcher or the store is closed, or the thread
-    ///   is interrupted
+    /// @throws ConcordException.Compacted if that revision has been compacted
+    /// @throws ConcordException.Unavailable if the watcher or the store is closed, or the thread is
+    ///     interrupted
     Changes next();
 
-    /// Waits for the next one, but no longer than this.
+    /// Like [#next()], but returns empty if no change arrives within the given timeout.
     ///
-    /// @throws ConcordException.Compacted when it has been forgotten
-    /// @throws ConcordException.Unavailable when the watcher or the store is closed, or the thread
-    ///   is interrupted
+    /// @throws ConcordException.Compacted if the next revision has been compacted
+    /// @throws ConcordException.Unavailable if the watcher or the store is closed, or the thread is
+    ///     interrupted
     Optional<Changes> poll(Duration patience);
 
-    /// Up to which revision everything has been looked at: what it changed has been brought, or is
-    /// not wanted. A watch that begins behind it misses nothing, and it goes on while nothing
-    /// wanted happens: so who keeps it does not fall behind the history. Asked by whoever waits for
-    /// changes.
+    /// Returns the revision up to which all matching changes have been delivered. A watch that
+    /// starts after it misses nothing. It also advances past revisions without a match, so a saved
+    /// position does not fall behind the history. Call this from the consuming thread.
     long passed();
 
-    /// Ends the watch, and the wait of whoever waits.
+    /// Closes the watch and wakes any waiting thread.
     @Override
     void close();
 }

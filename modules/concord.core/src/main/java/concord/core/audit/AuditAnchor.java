@@ -3,19 +3,19 @@ package concord.core.audit;
 import concord.core.ConcordException;
 import java.util.regex.Pattern;
 
-/// A point of a chain: a line's number and hash.
+/// A checkpoint in the hash chain: the sequence number and hash of one line.
 ///
-/// @param sequence the number; 0 is before the first line
-/// @param hash the SHA-256, 64 digits of hexadecimal in lower case
+/// @param sequence the sequence number; 0 denotes the position before the first line
+/// @param hash the SHA-256, as 64 lower-case hexadecimal digits
 public record AuditAnchor(long sequence, String hash) {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern TEXT = Pattern.compile("(\\d{1,18}):([0-9a-f]{64})");
 
-    /// Before the first line.
+    /// The position before the first line.
     public static final AuditAnchor GENESIS = new AuditAnchor(0, "0".repeat(64));
 
-    /// Checks itself.
+    /// Validates the sequence number and the hash.
     public AuditAnchor {
         if (sequence < 0 || !HASH.matcher(hash).matches()) {
             throw new ConcordException.InvalidRequest(
@@ -27,9 +27,9 @@ public record AuditAnchor(long sequence, String hash) {
         }
     }
 
-    /// The anchor of a text: `sequence:hash`.
+    /// Parses an anchor of the form `sequence:hash`.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is malformed
     public static AuditAnchor parse(String text) {
         var matcher = TEXT.matcher(text);
         if (!matcher.matches()) {

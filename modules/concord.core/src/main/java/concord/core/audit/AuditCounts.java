@@ -1,13 +1,13 @@
 package concord.core.audit;
 
-/// What has become of what a member was to write down since it was opened.
+/// The counters of a member's audit writer since the member was opened.
 ///
-/// @param written how many lines were written
-/// @param dropped how many had no room and are lost: none where `audit.when-full` is `wait`
-/// @param waiting how many wait to be written, with the operations under way that have their place
-/// @param failures how often writing has failed
+/// @param written the number of lines written
+/// @param dropped the number of lines lost to a full queue; 0 if `audit.when-full` is `wait`
+/// @param waiting the number of queued lines, including slots reserved by running operations
+/// @param failures the number of write failures
 public record AuditCounts(long written, long dropped, long waiting, long failures) {
 
-    /// Of a trail that nobody writes to.
+    /// The counters of a trail without a writer.
     public static final AuditCounts NONE = new AuditCounts(0, 0, 0, 0);
 }

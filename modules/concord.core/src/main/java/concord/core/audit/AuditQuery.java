@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Which lines of a trail are asked for. All that is given has to hold.
+/// A query on an audit trail. A line must match all given filters.
 ///
-/// @param operation the operation, such as `kv.put`; `kv.*` is all that begin with `kv.`
-/// @param from the oldest timestamp
-/// @param to the first timestamp that is too new
+/// @param operation the operation, such as `kv.put`, or a prefix such as `kv.*`
+/// @param from the start time, inclusive
+/// @param to the end time, exclusive
 /// @param user the id of a token
-/// @param result `ok` or an error code, as lines have it; it may be given in any case
-/// @param limit the most lines
-/// @param newestFirst whether the newest come first, or the oldest
+/// @param result `ok` or an error code, case-insensitive
+/// @param limit the maximum number of lines
+/// @param newestFirst whether lines are returned newest first
 public record AuditQuery(
         Optional<String> operation,
         Optional<Instant> from,
@@ -36,7 +36,7 @@ public record AuditQuery(
 
     private static final Pattern ZONE = Pattern.compile("(Z|[+-]\\d\\d:?\\d\\d)$");
 
-    /// Every line, the oldest first.
+    /// Matches every line, oldest first.
     public static final AuditQuery ALL =
             new AuditQuery(
                     Optional.empty(),
@@ -47,7 +47,7 @@ public record AuditQuery(
                     Long.MAX_VALUE,
                     false);
 
-    /// Checks itself.
+    /// Validates the limit and normalizes the result.
     public AuditQuery {
         if (limit < 1) {
             throw new ConcordException.InvalidRequest(
@@ -56,7 +56,7 @@ public record AuditQuery(
         result = result.map(AuditQuery::known);
     }
 
-    /// Nobody shall take a word that no line has for the proof that nothing happened.
+    /// Rejects an unknown result, so that a typo cannot pass for proof that nothing happened.
     private static String known(String result) {
         List<String> all =
                 Stream.concat(
@@ -74,11 +74,11 @@ public record AuditQuery(
                                         + String.join(", ", all)));
     }
 
-    /// The moment of a text: `2026-11-26T10:00:00Z`, the same without a zone or with a space, which
-    /// is UTC, or `2026-11-26` for the beginning of a day in UTC.
+    /// Parses a timestamp such as `2026-11-26T10:00:00Z`. A space may replace the `T`, and the zone
+    /// defaults to UTC. A date such as `2026-11-26` means the start of that day in UTC.
     ///
-    /// @param field what it is called by, for the message
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @param field the field name for the error message
+    /// @throws ConcordException.InvalidRequest if it is malformed
     public static Instant moment(String field, String text) {
         String moment = Typed.text(text).replace(' ', 'T').toUpperCase(Locale.ROOT);
         try {
@@ -97,37 +97,37 @@ public record AuditQuery(
         }
     }
 
-    /// The same, of one operation, or of all that begin with what stands before a `*`.
+    /// Returns a copy that matches one operation, or a prefix followed by `*`.
     public AuditQuery operation(String operation) {
         return new AuditQuery(Optional.of(operation), from, to, user, result, limit, newestFirst);
     }
 
-    /// The same, not before a moment.
+    /// Returns a copy with an inclusive start time.
     public AuditQuery from(Instant from) {
         return new AuditQuery(operation, Optional.of(from), to, user, result, limit, newestFirst);
     }
 
-    /// The same, before a moment.
+    /// Returns a copy with an exclusive end time.
     public AuditQuery to(Instant to) {
         return new AuditQuery(operation, from, Optional.of(to), user, result, limit, newestFirst);
     }
 
-    /// The same, by one token.
+    /// Returns a copy that matches one token id.
     public AuditQuery user(String user) {
         return new AuditQuery(operation, from, to, Optional.of(user), result, limit, newestFirst);
     }
 
-    /// The same, with one result.
+    /// Returns a copy that matches one result.
     public AuditQuery result(String result) {
         return new AuditQuery(operation, from, to, user, Optional.of(result), limit, newestFirst);
     }
 
-    /// The same, at most so many.
+    /// Returns a copy limited to the given number of lines.
     public AuditQuery limit(long limit) {
         return new AuditQuery(operation, from, to, user, result, limit, newestFirst);
     }
 
-    /// The same, the newest first.
+    /// Returns a copy ordered newest first.
     public AuditQuery descending() {
         return new AuditQuery(operation, from, to, user, result, limit, true);
     }

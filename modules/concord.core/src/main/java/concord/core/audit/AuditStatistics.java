@@ -3,15 +3,15 @@ package concord.core.audit;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What a trail keeps.
+/// Statistics on the retained part of an audit trail.
 ///
-/// @param files how many files
-/// @param bytes how large they are together
-/// @param lines how many lines
+/// @param files the number of files
+/// @param bytes their total size
+/// @param lines the number of lines
 /// @param oldest the timestamp of the oldest line
 /// @param newest the timestamp of the newest line
-/// @param operations how many lines each operation has
-/// @param results how many lines each result has
+/// @param operations the line count per operation
+/// @param results the line count per result
 public record AuditStatistics(
         int files,
         long bytes,

@@ -4,43 +4,41 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The audit trail of one member: lines of JSON, each of which holds the hash of the one before.
+/// The audit trail of one member: JSON lines, each containing the hash of its predecessor.
 ///
-/// Whatever is read is read as a stream, so a trail may be larger than memory. What was asked
-/// before a call began is among what the call reads.
+/// All reads are streamed, so a trail may be larger than memory. A read includes the operations
+/// that preceded the call.
 public interface AuditTrail {
 
-    /// The lines that a query asks for, as they stand in the files, without their line ends. The
-    /// stream has to be closed; it and its iterator throw [concord.core.ConcordException.Damaged]
-    /// at a line that is not one of a trail, with its place.
+    /// Streams the matching lines verbatim, without line terminators. The caller must close the
+    /// stream. At a malformed line, the stream and its iterator throw
+    /// [concord.core.ConcordException.Damaged] with its location.
     Stream<String> query(AuditQuery query);
 
-    /// Every line, the oldest first, as it stands in the files, whatever it is: what is damaged
-    /// does not hide what is not. The stream has to be closed.
+    /// Streams all lines verbatim, oldest first. Malformed lines are included, so damage does not
+    /// hide intact lines. The caller must close the stream.
     Stream<String> export();
 
-    /// Checks the chain from the oldest line that is kept to the newest.
+    /// Verifies the hash chain from the oldest retained line to the newest.
     default AuditVerdict verify() {
         return verify(List.of());
     }
 
-    /// Checks the chain, and that it goes through points that were noted elsewhere.
+    /// Verifies the hash chain and checks it against anchors saved earlier.
     ///
-    /// @param known points that a chain must go through as far as it has their sequences: whoever
-    ///   keeps them where the machine cannot change them also finds a trail that was rewritten as a
-    ///   whole
+    /// @param known anchors that the chain must match where their lines are retained; anchors
+    ///     stored out of this machine's reach also reveal a trail that was rewritten entirely
     AuditVerdict verify(Collection<AuditAnchor> known);
 
-    /// Counts what is kept, by reading all of it.
+    /// Computes statistics by reading the whole trail.
     AuditStatistics statistics();
 
-    /// Ends the file that is written to and begins another one.
+    /// Closes the current file and starts a new one.
     ///
-    /// @throws concord.core.ConcordException.Unavailable when no member writes to the trail, or the
-    ///   disk does not let it
+    /// @throws concord.core.ConcordException.Unavailable if no member is writing the trail, or an
+    ///     I/O error occurs
     void rotate();
 
-    /// What has become of what was to be written since the member was opened. Quick: it reads no
-    /// file.
+    /// Returns the writer's counters since the member was opened. Performs no I/O.
     AuditCounts counts();
 }

@@ -3,17 +3,17 @@ package concord.core.audit;
 import java.util.List;
 import java.util.Optional;
 
-/// What came of checking a chain.
+/// The result of verifying an audit trail.
 ///
-/// @param files how many files were read
-/// @param lines how many lines hold, before the first fault
-/// @param first the sequence of the first line, 0 when there is none
-/// @param last the last point that holds; worth to be noted where this machine cannot change it
-/// @param unfinishedBytes the beginning of a line that is being written, or that a crash has cut
-///   short: the member cuts it at its next start
-/// @param unchecked noted points before the oldest line that is kept. Retention has deleted their
-///   lines, or somebody who made it look so: nothing here can tell
-/// @param fault the first one, empty when the chain holds
+/// @param files the number of files read
+/// @param lines the number of valid lines before the first fault
+/// @param first the sequence number of the first line, or 0 if the trail is empty
+/// @param last the anchor of the last valid line; save it where this machine cannot change it
+/// @param unfinishedBytes the length of a partial last line, which is being written or was torn by
+///     a crash; the member truncates a torn line at its next start
+/// @param unchecked the anchors that precede the oldest retained line; verification cannot tell
+///     whether retention or tampering removed their lines
+/// @param fault the first fault, or empty if the chain is intact
 public record AuditVerdict(
         int files,
         long lines,
@@ -23,16 +23,16 @@ public record AuditVerdict(
         List<AuditAnchor> unchecked,
         Optional<Fault> fault) {
 
-    /// Takes a copy of what it is given.
+    /// Keeps a copy of the list.
     public AuditVerdict {
         unchecked = List.copyOf(unchecked);
     }
 
-    /// Where a chain is broken.
+    /// A break in the hash chain.
     ///
-    /// @param file the name of the file
-    /// @param line the number of the line in it, from 1
-    /// @param reason what is wrong there, and what that means
+    /// @param file the file name
+    /// @param line the line number, starting at 1
+    /// @param reason a description of the fault and its implication
     public record Fault(String file, long line, String reason) {
 
         @Override
@@ -41,7 +41,7 @@ public record AuditVerdict(
         }
     }
 
-    /// Whether the chain holds.
+    /// Returns whether the chain is intact.
     public boolean holds() {
         return fault.isEmpty();
     }

@@ -7,37 +7,37 @@ import concord.core.Store;
 import concord.core.audit.AuditTrail;
 import java.util.Optional;
 
-/// A member as one caller sees it: everything he can ask for, and nothing that he may not have.
+/// A view of a member restricted to one caller's permissions.
 ///
-/// What stands for a token asks at every call whether the token still counts and may do this, so it
-/// can be kept. Calls throw [concord.core.ConcordException.Unauthorized] when the token is not, or
-/// no longer, known, and [concord.core.ConcordException.Forbidden] when it may not do this; nothing
-/// has happened then.
+/// The token and its permissions are checked on every call, so an instance is safe to retain. A
+/// call throws [concord.core.ConcordException.Unauthorized] if the token is invalid, and
+/// [concord.core.ConcordException.Forbidden] if it lacks a permission. A rejected call has no
+/// effect.
 public interface Access {
 
-    /// The token that it stands for; empty for the application that has the store inside, and where
-    /// `auth.enabled` is off.
+    /// Returns the caller's token; empty for the embedding application and when `auth.enabled` is
+    /// off.
     Optional<Token> token();
 
-    /// The store.
+    /// Returns the store.
     Store store();
 
-    /// The members, who may be looked at with any token and changed by an admin.
+    /// Returns the cluster membership, which any token may read and only admins may change.
     Cluster cluster();
 
-    /// What the member knows of itself now; with any token.
+    /// Returns the member's current status. Any token may read it.
     Status status();
 
-    /// The tokens, for admins.
+    /// Returns the token API, which requires an admin.
     Tokens tokens();
 
-    /// The roles, for admins.
+    /// Returns the role API, which requires an admin.
     AccessRoles roles();
 
-    /// Backups of the whole store and their restore, for admins.
+    /// Returns the backup API, which requires an admin.
     Backups backups();
 
-    /// The audit trail of this member, for admins. Each call throws
-    /// [concord.core.ConcordException.NotFound] when the member keeps none.
+    /// Returns this member's audit trail, which requires an admin. Its methods throw
+    /// [concord.core.ConcordException.NotFound] if auditing is disabled.
     AuditTrail audit();
 }

@@ -4,15 +4,15 @@ import concord.core.ConcordException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// A name for grants, which tokens have.
+/// A named set of grants that can be assigned to tokens.
 ///
-/// @param name its name
-/// @param grants what whoever has it may do; each of them counts by itself
+/// @param name the name
+/// @param grants the grants, each evaluated independently
 public record AccessRole(String name, List<Grant> grants) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.:-]{0,62}");
 
-    /// The most grants of a role.
+    /// The maximum number of grants in a role.
     public static final int GRANTS_MAX = 100;
 
     /// May do everything.
@@ -29,7 +29,7 @@ public record AccessRole(String name, List<Grant> grants) {
     public static final AccessRole VIEWER =
             new AccessRole("viewer", List.of(Grant.onAll(Permission.READ)));
 
-    /// Those that are always there and cannot be changed.
+    /// The built-in roles, which cannot be changed or removed.
     public static final List<AccessRole> BUILT_IN = List.of(ADMIN, EDITOR, VIEWER);
 
     /// Keeps a copy.
@@ -50,12 +50,12 @@ public record AccessRole(String name, List<Grant> grants) {
         }
     }
 
-    /// Whether a name is that of a role that is always there.
+    /// Returns whether `name` is the name of a built-in role.
     public static boolean isBuiltIn(String name) {
         return BUILT_IN.stream().anyMatch(role -> role.name.equals(name));
     }
 
-    /// @param what what the name is of, for the message
+    /// @param what the field name for the error message
     static void checkName(String what, String name) {
         if (!NAME.matcher(name).matches()) {
             throw new ConcordException.InvalidRequest(

@@ -3,25 +3,26 @@ package concord.core.auth;
 import java.util.List;
 import java.util.Optional;
 
-/// The roles of a store: those that are built in, and its own. Part of the replicated state.
+/// Manages roles, which are part of the replicated state.
 public interface AccessRoles {
 
-    /// Makes a role, or gives one other grants, which count at once for every token that has it.
+    /// Creates a role or replaces its grants. The change applies immediately to every token with
+    /// the role.
     ///
-    /// @throws concord.core.ConcordException.InvalidRequest when it is one that is built in
-    /// @throws concord.core.ConcordException.ConditionFailed when there are too many
+    /// @throws concord.core.ConcordException.InvalidRequest if the role is built in
+    /// @throws concord.core.ConcordException.ConditionFailed if there are too many roles
     void put(AccessRole role);
 
-    /// The role of a name.
+    /// Returns the role with the given name, if any.
     Optional<AccessRole> get(String name);
 
-    /// All roles: those that are built in, then the store's own in the order of their names.
+    /// Returns the built-in roles, followed by the custom roles sorted by name.
     List<AccessRole> list();
 
     /// Removes a role.
     ///
-    /// @return whether there was one
-    /// @throws concord.core.ConcordException.InvalidRequest when it is one that is built in
-    /// @throws concord.core.ConcordException.ConditionFailed when a token has it
+    /// @return whether the role existed
+    /// @throws concord.core.ConcordException.InvalidRequest if the role is built in
+    /// @throws concord.core.ConcordException.ConditionFailed if the role is assigned to a token
     boolean drop(String name);
 }

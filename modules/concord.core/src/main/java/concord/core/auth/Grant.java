@@ -7,10 +7,10 @@ import concord.core.value.StoredKey;
 import java.util.Optional;
 import java.util.Set;
 
-/// Permissions on the keys that begin with a prefix.
+/// A set of permissions on the keys with a given prefix.
 ///
-/// @param permissions what is allowed
-/// @param prefix what the keys begin with; all keys when there is none
+/// @param permissions the granted permissions
+/// @param prefix the key prefix; empty for all keys
 public record Grant(Set<Permission> permissions, Optional<Key> prefix) {
 
     /// Keeps a copy.
@@ -25,14 +25,14 @@ public record Grant(Set<Permission> permissions, Optional<Key> prefix) {
         }
     }
 
-    /// Permissions on all keys.
+    /// Returns a grant on all keys.
     public static Grant onAll(Permission first, Permission... more) {
         return new Grant(setOf(first, more), Optional.empty());
     }
 
-    /// Permissions on the keys that begin with a text; on all keys when it is empty.
+    /// Returns a grant on the keys with a prefix. An empty prefix matches all keys.
     ///
-    /// @throws ConcordException.InvalidKey when it is longer than a key can be
+    /// @throws ConcordException.InvalidKey if the prefix exceeds the maximum key length
     public static Grant onPrefix(String prefix, Permission first, Permission... more) {
         Optional<Key> key = prefix.isEmpty() ? Optional.empty() : Optional.of(Key.of(prefix));
         return new Grant(setOf(first, more), key);
@@ -42,24 +42,24 @@ public record Grant(Set<Permission> permissions, Optional<Key> prefix) {
         return Set.copyOf(java.util.EnumSet.of(first, more));
     }
 
-    /// Whether it allows this on some keys.
+    /// Returns whether this grant includes the permission, regardless of prefix.
     public boolean allows(Permission permission) {
         return permissions.contains(permission) || permissions.contains(Permission.ADMIN);
     }
 
-    /// Whether it allows this on all keys.
+    /// Returns whether this grant gives the permission on all keys.
     public boolean allowsEverywhere(Permission permission) {
         return prefix.isEmpty() && allows(permission);
     }
 
-    /// Whether it allows this on a key.
+    /// Returns whether this grant gives the permission on a key.
     public boolean allows(Permission permission, Key key) {
         return allows(permission)
                 && (prefix.isEmpty() || key.startsWith(StoredKey.of(prefix.get()).array()));
     }
 
-    /// Whether it allows this on every key that can be between the bounds of a range, whether it is
-    /// there or not.
+    /// Returns whether this grant gives the permission on every possible key in a range, existing
+    /// or not.
     public boolean allows(Permission permission, Range range) {
         return allows(permission) && (prefix.isEmpty() || holds(prefix.get(), range));
     }

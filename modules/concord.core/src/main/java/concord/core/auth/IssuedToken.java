@@ -1,12 +1,12 @@
 package concord.core.auth;
 
-/// A token that has just been made, with its secret, which nobody can be told again.
+/// A newly created token with its secret, which cannot be retrieved later.
 ///
-/// @param token what is known of it from now on
-/// @param secret what its owner shows: `ccd_` and 43 characters
+/// @param token the token's metadata
+/// @param secret the credential to present: `ccd_` followed by 43 characters
 public record IssuedToken(Token token, String secret) {
 
-    /// Without the secret, which belongs in no log.
+    /// Omits the secret to keep it out of logs.
     @Override
     public String toString() {
         return "IssuedToken[token=" + token + "]";

@@ -2,20 +2,20 @@ package concord.core.auth;
 
 import java.util.Locale;
 
-/// What a grant lets somebody do with the keys of its prefix. The order stands in the log: new
-/// constants come last.
+/// An action that a [Grant] allows on the keys under its prefix. Ordinals are stored in the log, so
+/// new constants must be appended.
 public enum Permission {
-    /// Get, list, count, query and watch keys, and ask what is there by a condition or a compare.
+    /// Get, list, count, query and watch keys, and test them in a condition or a compare.
     READ,
-    /// Put and touch keys, and keep a lease alive that has them.
+    /// Put and touch keys, and keep their leases alive.
     WRITE,
-    /// Delete keys, and revoke a lease that has them.
+    /// Delete keys and revoke their leases.
     DELETE,
-    /// All of that. Over all keys also what belongs to nobody's keys alone: the members of the
-    /// cluster, indexes, compaction, tokens and roles, backups and the audit trail.
+    /// Implies all other permissions. When granted on all keys, it also covers cluster membership,
+    /// indexes, compaction, tokens, roles, backups and the audit trail.
     ADMIN;
 
-    /// The name in lower case, as it stands in requests.
+    /// Returns the lower-case name used in requests.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

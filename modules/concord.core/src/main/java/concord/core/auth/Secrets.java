@@ -5,37 +5,37 @@ import concord.core.value.TokenHash;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// What becomes of a token's secret that is written where it does not belong: in the place of an
-/// id, in a key, in a name. It is taken for the token that it is, and left out of every text.
+/// Handles token secrets that are passed by mistake as an id, in a key or in a name. A secret given
+/// as an id resolves to its token, and secrets are redacted from all output.
 public final class Secrets {
 
-    /// What every secret begins with that the store has made.
+    /// The prefix of every generated secret.
     private static final String MARK = "ccd_";
 
-    /// A secret, or the greater part of one.
+    /// Matches a secret, even a truncated one.
     private static final Pattern SECRET = Pattern.compile(MARK + "[A-Za-z0-9_-]{8,}");
 
-    /// The shortest secret that an operator may choose. No id is as long.
+    /// The minimum length of an operator-supplied secret. All ids are shorter.
     private static final int CHOSEN_MIN = 32;
 
     private Secrets() {}
 
-    /// The id of the token that a text names: its id, or its secret, from which the id follows.
+    /// Returns the id of a token, given its id or its secret.
     public static String id(String idOrSecret) {
         return idOrSecret.startsWith(MARK) || idOrSecret.length() >= CHOSEN_MIN
                 ? TokenHash.of(idOrSecret).id()
                 : idOrSecret;
     }
 
-    /// A text as it may stand in a log, a trace, an audit trail or a message: `ccd_...` in the
-    /// place of each secret.
+    /// Replaces each secret with `ccd_...`, so that the text is safe for logs, traces, audit trails
+    /// and messages.
     public static String hidden(String text) {
         return text.contains(MARK) ? SECRET.matcher(text).replaceAll(MARK + "...") : text;
     }
 
-    /// The same of a key, of text or not.
+    /// Redacts the secrets in a key, which may be binary.
     public static Key hidden(Key key) {
-        // One character is one byte, so whatever else is in the key stays as it is.
+        // ISO 8859-1 maps bytes to characters one to one, which preserves all other bytes.
         String bytes = new String(key.bytes(), StandardCharsets.ISO_8859_1);
         String hidden = hidden(bytes);
         return hidden.equals(bytes) ? key : Key.of(hidden.getBytes(StandardCharsets.ISO_8859_1));

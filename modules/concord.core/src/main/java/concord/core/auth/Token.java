@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What is known of a token: everything but its secret, of which only a hash is kept.
+/// The metadata of a token. Its secret is stored only as a hash.
 ///
-/// @param id names it in lists, in logs and when it is revoked; cannot be used to get in
-/// @param name what people call it; several may have the same
+/// @param id identifies the token in listings, logs and revocations; not a credential
+/// @param name a display name, not necessarily unique
 /// @param roles the names of its roles
-/// @param createdAt when it was made, by log time
-/// @param expiresAt when it expires, by log time; never if it is empty
+/// @param createdAt its creation in log time
+/// @param expiresAt its expiry in log time; empty if it never expires
 public record Token(
         String id,
         String name,
@@ -20,10 +20,10 @@ public record Token(
         Instant createdAt,
         Optional<Instant> expiresAt) {
 
-    /// The longest name, in bytes of UTF-8.
+    /// The maximum length of a name, in UTF-8 bytes.
     public static final int NAME_MAX_BYTES = 255;
 
-    /// The most roles of a token.
+    /// The maximum number of roles of a token.
     public static final int ROLES_MAX = 20;
 
     /// Keeps a copy.
@@ -34,9 +34,9 @@ public record Token(
         check(name, roles);
     }
 
-    /// Checks what whoever makes a token chooses.
+    /// Validates the name and roles of a new token.
     ///
-    /// @throws ConcordException.InvalidRequest when the name or the roles are not allowed
+    /// @throws ConcordException.InvalidRequest if either is invalid
     public static void check(String name, List<String> roles) {
         int length = name.getBytes(StandardCharsets.UTF_8).length;
         if (length < 1 || length > NAME_MAX_BYTES) {

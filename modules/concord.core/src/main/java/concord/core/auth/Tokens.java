@@ -4,35 +4,35 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The tokens of a store. Part of the replicated state: a token that is made counts on every
-/// member, and one that is revoked counts on none, as soon as the member has applied it.
+/// Manages tokens, which are part of the replicated state. A creation or revocation takes effect on
+/// each member as soon as that member applies it.
 public interface Tokens {
 
-    /// Makes a token that never expires.
+    /// Creates a token that never expires.
     ///
-    /// @param name what people call it
+    /// @param name a display name
     /// @param roles the names of its roles
-    /// @throws concord.core.ConcordException.InvalidRequest when they are not allowed
-    /// @throws concord.core.ConcordException.NotFound when there is no such role
-    /// @throws concord.core.ConcordException.ConditionFailed when there are too many tokens
+    /// @throws concord.core.ConcordException.InvalidRequest if the name or the roles are invalid
+    /// @throws concord.core.ConcordException.NotFound if a role does not exist
+    /// @throws concord.core.ConcordException.ConditionFailed if there are too many tokens
     IssuedToken create(String name, List<String> roles);
 
-    /// Makes a token that expires.
+    /// Creates a token that expires.
     ///
-    /// @param ttl how long from now
+    /// @param ttl its time to live, starting now
     IssuedToken create(String name, List<String> roles, Duration ttl);
 
-    /// The token of an id, or empty when it has expired, was revoked or never was.
+    /// Returns a token, or empty if it is unknown, expired or revoked.
     ///
-    /// @param id its id, or its secret
+    /// @param id its id or its secret
     Optional<Token> get(String id);
 
-    /// All tokens in the order in which they were made.
+    /// Returns all tokens in creation order.
     List<Token> list();
 
-    /// Ends a token: it is refused from now on, and watches that were begun with it end.
+    /// Revokes a token and ends the watches that were started with it.
     ///
-    /// @param id its id, or its secret
-    /// @return whether there was one
+    /// @param id its id or its secret
+    /// @return whether the token existed
     boolean revoke(String id);
 }

@@ -12,8 +12,8 @@ import concord.core.Watch;
 import concord.core.Watcher;
 import java.time.Duration;
 
-/// A place where processes wait until so many of them are there, and then all go on. It opens once:
-/// whoever comes later goes on at once. For another round it needs another name.
+/// A distributed barrier that blocks processes until a given number of them have arrived. It is
+/// single-use: once it has opened, later arrivals pass immediately. Use a new name for each round.
 public final class Barrier {
 
     private final Store store;
@@ -22,12 +22,12 @@ public final class Barrier {
     private final int parties;
     private final Duration ttl;
 
-    /// The barrier of a name.
+    /// Creates a handle to the named barrier.
     ///
-    /// @param name its keys are below `barriers/NAME/`
-    /// @param parties for how many it opens; the same in every process
-    /// @param ttl how long a process that has died while it waited is counted still
-    /// @throws ConcordException.InvalidRequest when there are no parties
+    /// @param name the name; its keys are stored under `barriers/NAME/`
+    /// @param parties the number of processes that opens it; must be the same in every process
+    /// @param ttl how long a process that died while waiting is still counted
+    /// @throws ConcordException.InvalidRequest if `parties` is less than 1
     public Barrier(Store store, String name, int parties, Duration ttl) {
         if (parties < 1) {
             throw new ConcordException.InvalidRequest(
@@ -40,9 +40,9 @@ public final class Barrier {
         this.ttl = ttl;
     }
 
-    /// Waits for the others, but no longer than this.
+    /// Waits up to the given timeout for the other parties.
     ///
-    /// @return false when the time is over; then this process is counted no more
+    /// @return false on timeout, after which this process is not counted
     public boolean await(Duration patience) {
         long deadline = Place.deadline(patience);
         try (KeptLease lease = KeptLease.grant(store, ttl)) {
@@ -78,7 +78,7 @@ public final class Barrier {
         try (Watcher watcher = store.watch(Watch.prefix(prefix).from(from))) {
             return watcher.poll(patience).isPresent();
         } catch (ConcordException.Compacted e) {
-            return true; // who stood still for so long looks again
+            return true; // fell behind the history: list again
         }
     }
 }

@@ -7,27 +7,27 @@ import concord.core.Store;
 import concord.core.Value;
 import java.util.Optional;
 
-/// A number that many processes add to, by compare-and-set. Absent, it is 0.
+/// A distributed counter, updated by compare-and-set. An absent key counts as 0.
 public final class Counter {
 
     private final Store store;
     private final String key;
 
-    /// The counter at a key, which holds a JSON integer.
+    /// Creates a handle to the counter stored under `key` as a JSON integer.
     public Counter(Store store, String key) {
         this.store = store;
         this.key = key;
     }
 
-    /// The number.
+    /// Returns the current value.
     public long get() {
         return store.get(key).map(Counter::number).orElse(0L);
     }
 
-    /// Adds to the number.
+    /// Atomically adds to the counter.
     ///
-    /// @return what it is then
-    /// @throws ArithmeticException when that is more than a `long` holds
+    /// @return the updated value
+    /// @throws ArithmeticException if the result overflows a `long`
     public long add(long amount) {
         while (true) {
             Optional<Entry> entry = store.get(key);

@@ -5,42 +5,42 @@ import concord.core.Value;
 import java.time.Duration;
 import java.util.Optional;
 
-/// An election: of all candidates one leads, and when it resigns or dies the next one does.
+/// A leader election. One candidate leads at a time; when it resigns or dies, the next takes over.
 ///
-/// As with a [Lock], whatever leaders change has to refuse older [Leadership#token]s than it has
-/// seen.
+/// As with a [Lock], a resource that leaders modify must reject any [Leadership#token] lower than
+/// the highest it has seen.
 public final class Election {
 
     private final Store store;
     private final String prefix;
     private final Duration ttl;
 
-    /// The election of a name.
+    /// Creates a handle to the named election.
     ///
-    /// @param name its keys are below `elections/NAME/`; none may be called `NAME/…` as well, for
-    ///   whoever holds or awaits that one would count here
-    /// @param ttl how long a leader that has died is leader still
+    /// @param name the name; its keys are stored under `elections/NAME/`, so no other election may
+    ///     be named `NAME/…`, or its candidates would be counted in this one
+    /// @param ttl how long a dead leader retains leadership
     public Election(Store store, String name, Duration ttl) {
         this.store = store;
         this.prefix = "elections/" + name + "/";
         this.ttl = ttl;
     }
 
-    /// Stands as a candidate until elected, but no longer than this.
+    /// Joins the election and waits up to the given timeout to become leader.
     ///
-    /// @param candidate what others see of the leader
-    /// @return the leadership, or empty when the time is over
+    /// @param candidate the identity that [#leader()] reports
+    /// @return the leadership, or empty on timeout
     public Optional<Leadership> campaign(String candidate, Duration patience) {
         return Place.acquire(store, prefix, Value.of(candidate), ttl, 1, patience)
                 .map(Leadership::new);
     }
 
-    /// Who leads, or empty when nobody does.
+    /// Returns the identity of the current leader, if any.
     public Optional<String> leader() {
         return Place.first(store, prefix).map(said -> said.as(String.class));
     }
 
-    /// A leadership. Kept alive until it is closed.
+    /// A held leadership, which is kept alive until closed.
     public static final class Leadership implements AutoCloseable {
 
         private final Place place;
@@ -49,19 +49,20 @@ public final class Election {
             this.place = place;
         }
 
-        /// The fencing token: greater than that of every leader before.
+        /// Returns the fencing token, which is greater than that of every previous leader.
         public long token() {
             return place.revision();
         }
 
-        /// Whether this surely leads: false as soon as no keep-alive was answered for its time to
-        /// live, by the clock of this process, and so before another can have it.
+        /// Returns whether leadership is certain to be held. This turns false once no keep-alive
+        /// has been acknowledged for the TTL, by the local clock, which is before another candidate
+        /// can be elected.
         public boolean isHeld() {
             return place.isKept();
         }
 
-        /// Has an action run when the leadership is lost, on a thread of its own; at once if it is
-        /// lost already. Giving it up is no loss.
+        /// Registers an action to run on its own thread when leadership is lost, or immediately if
+        /// it already is. Resigning does not trigger it.
         public void onLost(Runnable action) {
             place.onLost(action);
         }

@@ -8,8 +8,8 @@ import concord.core.Store;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/// A lease that is kept alive until it is closed. What belongs to it lives as long as this process,
-/// and for its time to live after the process has died.
+/// A lease that is renewed automatically until closed. Its keys live as long as this process and
+/// expire within the TTL after it dies.
 ///
 /// ```java
 /// KeptLease lease = KeptLease.grant(store, Duration.ofSeconds(10));
@@ -17,14 +17,15 @@ import java.util.concurrent.CompletableFuture;
 /// lease.onLost(this::register);
 /// ```
 ///
-/// Whether it is still held follows from the clock of this process alone: the lease can have ended
-/// when no keep-alive was answered for its time to live. So a holder that is cut off knows it
-/// before another can have what belonged to it.
+/// The lease is considered lost once no keep-alive has been acknowledged for the TTL, by the local
+/// clock alone. A partitioned holder therefore detects the loss before another process can take
+/// over.
 public final class KeptLease implements AutoCloseable {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
-    /// Log time may run a thousandth faster than the clock here, and both have errors of their own.
+    /// The safety margin, as a divisor of the TTL. Log time may run 0.1% faster than the local
+    /// clock, and both drift.
     private static final int CLOCK_MARGIN = 100;
 
     private static final long SHORTEST_CALL_NANOS = 1_000_000;
@@ -37,7 +38,7 @@ public final class KeptLease implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /// Until when the lease surely lives, by [System#nanoTime].
+    /// The [System#nanoTime] until which the lease is certain to be valid.
     private volatile long keptUntil;
 
     private KeptLease(Store store, Lease lease, long asked) {
@@ -47,32 +48,33 @@ public final class KeptLease implements AutoCloseable {
         this.keeper = Thread.ofVirtual().name("concord-keep " + lease.id()).start(this::keepAlive);
     }
 
-    /// Grants a lease and begins to keep it alive.
+    /// Grants a lease and starts renewing it.
     ///
-    /// @param ttl how long it lives after the last sign of life
+    /// @param ttl how long the lease survives its last keep-alive
     public static KeptLease grant(Store store, Duration ttl) {
         long asked = System.nanoTime();
         return new KeptLease(store, store.leases().grant(ttl), asked);
     }
 
-    /// Until when a lease surely lives that was granted or kept alive after this moment.
+    /// Returns the time until which a lease granted or renewed after `asked` is certain to be
+    /// valid.
     private static long livesUntil(long asked, Lease lease) {
         long ttl = Math.min(NANOSECONDS.convert(lease.ttl()), LONGEST_NANOS);
         return asked + ttl - ttl / CLOCK_MARGIN;
     }
 
-    /// Its id, for what is to live as long.
+    /// Returns the lease id, for attaching keys.
     public long id() {
         return lease.id();
     }
 
-    /// Whether it surely lives. Once it does not, it never does again.
+    /// Returns whether the lease is certain to be valid. Once false, it stays false.
     public boolean isHeld() {
         return !closed && !lost.isDone() && System.nanoTime() - keptUntil < 0;
     }
 
-    /// Has an action run when the lease is lost, on a thread of its own; at once if it is lost
-    /// already. Closing it is no loss.
+    /// Registers an action to run on its own thread when the lease is lost, or immediately if it
+    /// already is. Closing does not trigger it.
     public void onLost(Runnable action) {
         var _ = lost.thenRunAsync(action, Thread::startVirtualThread);
     }
@@ -96,13 +98,13 @@ public final class KeptLease implements AutoCloseable {
                 } catch (ConcordException.NotFound e) {
                     break;
                 } catch (ConcordException e) {
-                    next = pause / 4; // the lease may last until there is an answer again
+                    next = pause / 4; // the lease may outlast the outage
                 }
             }
             lost.complete(null);
-            release(); // it may live a little longer than is sure
+            release(); // the lease may outlive the local estimate
         } catch (InterruptedException e) {
-            // it is closed
+            // interrupted by close()
         }
     }
 
@@ -110,8 +112,8 @@ public final class KeptLease implements AutoCloseable {
         return Math.max(0, keptUntil - System.nanoTime());
     }
 
-    /// Ends the lease, and what belongs to it. Never fails: one that cannot be revoked now is as
-    /// soon as there is an answer, or ends by itself.
+    /// Revokes the lease, which deletes its keys. Never throws: a failed revocation is retried in
+    /// the background until it succeeds or the lease expires.
     @Override
     public void close() {
         closed = true;
@@ -119,7 +121,8 @@ public final class KeptLease implements AutoCloseable {
         release();
     }
 
-    /// An interrupted thread revokes it too, for interrupts are why leases are given up.
+    /// Revokes the lease even on an interrupted thread, since interruption is a common reason to
+    /// release it.
     private void release() {
         boolean wasInterrupted = Thread.interrupted();
         try {
@@ -133,7 +136,7 @@ public final class KeptLease implements AutoCloseable {
         }
     }
 
-    /// Tries again, less and less often, until the lease has ended by itself.
+    /// Retries with exponential backoff until the lease is revoked or has expired.
     private void releaseLater() {
         try {
             Duration pause = FIRST_RETRY;
@@ -145,13 +148,13 @@ public final class KeptLease implements AutoCloseable {
                 pause = pause.multipliedBy(2);
             }
         } catch (InterruptedException e) {
-            // the lease ends by itself
+            // the lease will expire
         }
     }
 
     /// Revokes the lease.
     ///
-    /// @return false when no answer says that it is gone
+    /// @return false if the store did not confirm that it is gone
     private boolean isRevoked() {
         try {
             store.leases().revoke(lease.id());

@@ -5,12 +5,12 @@ import concord.core.Value;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A lock between processes: one holder at a time, the others in the order in which they came.
+/// A fair distributed mutex. Waiters acquire it in arrival order.
 ///
-/// A holder that stops, or is cut off, for longer than the lock's time to live loses it.
-/// [Held#isHeld] says so by the holder's own clock, but what it began before may still be under
-/// way. So whatever the lock protects has to refuse older fencing tokens than it has seen: each
-/// holder's [Held#token] is greater than that of all holders before.
+/// A holder that is paused or partitioned for longer than the TTL loses the lock. [Held#isHeld]
+/// detects this by the local clock, but work started earlier may still be in flight. The protected
+/// resource must therefore reject any fencing token lower than the highest it has seen; each
+/// holder's [Held#token] is greater than that of all previous holders.
 ///
 /// ```java
 /// Lock lock = new Lock(store, "jobs/nightly", Duration.ofSeconds(10));
@@ -25,11 +25,11 @@ public final class Lock {
     private final Duration ttl;
     private final String holder;
 
-    /// The lock of a name.
+    /// Creates a handle to the named lock.
     ///
-    /// @param name its keys are below `locks/NAME/`; none may be called `NAME/…` as well, for
-    ///   whoever holds or awaits that one would count here
-    /// @param ttl how long it stays locked after its holder's process has died
+    /// @param name the name; its keys are stored under `locks/NAME/`, so no other lock may be named
+    ///     `NAME/…`, or its holder and waiters would be counted in this one
+    /// @param ttl how long the lock stays held after the holder's process dies
     public Lock(Store store, String name, Duration ttl) {
         this(store, name, ttl, "");
     }
@@ -41,20 +41,22 @@ public final class Lock {
         this.holder = holder;
     }
 
-    /// The same lock for somebody whom others see by this text when he holds it: [#holder].
+    /// Returns a handle to the same lock that acquires it under the given identity, which
+    /// [#holder()] reports.
     public Lock as(String holder) {
         return new Lock(store, name, ttl, holder);
     }
 
-    /// Who holds the lock, empty when nobody does; a text without letters for one who does not say.
+    /// Returns the identity of the holder, or empty if the lock is free. An anonymous holder is
+    /// reported as the empty string.
     public Optional<String> holder() {
         return Place.first(store, "locks/" + name + "/")
                 .map(said -> Optional.ofNullable(said.as(String.class)).orElse(""));
     }
 
-    /// Waits for the lock, but no longer than this.
+    /// Waits up to the given timeout to acquire the lock.
     ///
-    /// @return the lock as it is held, or empty when the time is over
+    /// @return the held lock, or empty on timeout
     public Optional<Held> acquire(Duration patience) {
         return Place.acquire(
                         store,
@@ -66,14 +68,14 @@ public final class Lock {
                 .map(Held::new);
     }
 
-    /// The same lock as Java has it: a thread locks and unlocks it, and may lock it again
-    /// meanwhile. To be shared by the threads of this process. `unlock` throws an
-    /// [IllegalStateException] when the lock was lost before, for another may have had it then.
+    /// Returns a reentrant, thread-owned view of this lock, to be shared by the threads of this
+    /// process. Its `unlock` throws [IllegalStateException] if the lock was lost, because another
+    /// process may have held it in the meantime.
     public java.util.concurrent.locks.Lock forThreads() {
         return new ThreadLock(this);
     }
 
-    /// A lock that is held. Kept alive until it is closed.
+    /// A held lock, which is kept alive until closed.
     public static final class Held implements AutoCloseable {
 
         private final Place place;
@@ -82,19 +84,20 @@ public final class Lock {
             this.place = place;
         }
 
-        /// The fencing token: greater than that of every holder before.
+        /// Returns the fencing token, which is greater than that of every previous holder.
         public long token() {
             return place.revision();
         }
 
-        /// Whether it is surely held: false as soon as no keep-alive was answered for its time to
-        /// live, by the clock of this process, and so before another can have it.
+        /// Returns whether the lock is certain to be held. This turns false once no keep-alive has
+        /// been acknowledged for the TTL, by the local clock, which is before another process can
+        /// acquire it.
         public boolean isHeld() {
             return place.isKept();
         }
 
-        /// Has an action run when the lock is lost, on a thread of its own; at once if it is lost
-        /// already. Giving it up is no loss.
+        /// Registers an action to run on its own thread when the lock is lost, or immediately if it
+        /// already is. Releasing does not trigger it.
         public void onLost(Runnable action) {
             place.onLost(action);
         }

@@ -21,18 +21,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A place in a queue that is kept in the store: a key with a lease of its own below a prefix. Its
-/// create revision says who came first, so the queue is fair; who waits watches those ahead and
-/// asks nobody again and again.
+/// An entry in a wait queue: a key under a prefix, with its own lease. Entries are ordered by
+/// create revision, so the queue is fair. Waiters watch their predecessors instead of polling.
 final class Place implements AutoCloseable {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
-    /// Whom a place waits for.
+    /// The rule that decides when an entry acquires.
     ///
-    /// @param mark the end of its own key
-    /// @param counts which keys ahead count
-    /// @param permits with less than so many of them ahead, it is its turn
+    /// @param mark the suffix of the entry's own key
+    /// @param counts selects the preceding keys that block it
+    /// @param permits it acquires once fewer than this many of them remain
     record Queue(String mark, Predicate<String> counts, int permits) {}
 
     private final Store store;
@@ -52,17 +51,17 @@ final class Place implements AutoCloseable {
         this.revision = revision;
     }
 
-    /// Queues up behind everyone who is there and waits until less than so many are ahead; gives
-    /// the place up when that does not come to be.
+    /// Joins the queue and waits until fewer than `permits` entries precede this one. Leaves the
+    /// queue on timeout or failure.
     ///
-    /// @param ttl how long the place is kept after its holder's last sign of life
-    /// @return the place, or empty when the patience is over
+    /// @param ttl how long the entry survives its last keep-alive
+    /// @return the entry, or empty on timeout
     static Optional<Place> acquire(
             Store store, String prefix, Value value, Duration ttl, int permits, Duration patience) {
         return acquire(store, prefix, value, ttl, new Queue("", _ -> true, permits), patience);
     }
 
-    /// The same in a queue in which not all wait for all.
+    /// Joins a queue in which only some predecessors block this entry.
     static Optional<Place> acquire(
             Store store, String prefix, Value value, Duration ttl, Queue queue, Duration patience) {
         Place place = take(store, queue, prefix, value, ttl);
@@ -71,7 +70,7 @@ final class Place implements AutoCloseable {
             held = place.await(patience);
             return held ? Optional.of(place) : Optional.empty();
         } catch (ConcordException.NotFound e) {
-            return Optional.empty(); // this process stood still for longer than the time to live
+            return Optional.empty(); // this process was paused for longer than the TTL
         } finally {
             if (!held) {
                 place.close();
@@ -79,7 +78,7 @@ final class Place implements AutoCloseable {
         }
     }
 
-    /// What the first in a queue has said of itself, or empty when nobody is there.
+    /// Returns the value at the head of a queue, if any.
     static Optional<Value> first(Store store, String prefix) {
         try (Stream<Entry> places = store.stream(Range.prefix(prefix))) {
             return places.min(comparingLong(Entry::createRevision)).map(Entry::value);
@@ -96,35 +95,35 @@ final class Place implements AutoCloseable {
             return new Place(store, queue, prefix, key, lease, revision);
         } finally {
             if (!taken) {
-                lease.close(); // the place may be there all the same
+                lease.close(); // the put may have taken effect anyway
             }
         }
     }
 
-    /// The revision that took the place: greater than that of everyone ahead.
+    /// Returns the create revision, which is greater than that of every predecessor.
     long revision() {
         return revision;
     }
 
-    /// Whether the place is surely still there.
+    /// Returns whether the entry is certain to still exist.
     boolean isKept() {
         return lease.isHeld();
     }
 
-    /// Has an action run when the place is lost.
+    /// Registers an action to run when the entry is lost.
     void onLost(Runnable action) {
         lease.onLost(action);
     }
 
-    /// The end of a wait, by [System#nanoTime].
+    /// Converts a timeout to a [System#nanoTime] deadline.
     static long deadline(Duration patience) {
         return System.nanoTime() + Math.min(NANOSECONDS.convert(patience), LONGEST_NANOS);
     }
 
-    /// Waits until it is its turn.
+    /// Waits for this entry's turn.
     ///
-    /// @return false when that lasts longer than the patience
-    /// @throws ConcordException.NotFound when the place has expired meanwhile
+    /// @return false on timeout
+    /// @throws ConcordException.NotFound if the entry has expired
     private boolean await(Duration patience) {
         long deadline = deadline(patience);
         while (true) {
@@ -147,8 +146,8 @@ final class Place implements AutoCloseable {
         }
     }
 
-    /// Waits until someone who was ahead is gone. Behind a single permit only the one just ahead
-    /// counts, so that a release wakes one and not all.
+    /// Waits for a predecessor to leave. With a single permit, only the immediate predecessor is
+    /// watched, which avoids a thundering herd.
     private boolean awaitLess(List<Entry> ahead, long from, long deadline) {
         Key last = Collections.max(ahead, comparingLong(Entry::createRevision)).key();
         Watch watch = queue.permits == 1 ? Watch.key(last) : Watch.prefix(prefix);
@@ -157,11 +156,11 @@ final class Place implements AutoCloseable {
             Duration left = Duration.ofNanos(deadline - System.nanoTime());
             return left.isPositive() && watcher.poll(left).isPresent();
         } catch (ConcordException.Compacted e) {
-            return true; // who stood still for so long looks again
+            return true; // fell behind the history: list again
         }
     }
 
-    /// Gives the place up. Never fails.
+    /// Leaves the queue. Never throws.
     @Override
     public void close() {
         lease.close();

@@ -9,11 +9,12 @@ import concord.core.Value;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Lets each subject do something so often in a time, over all processes together, and at once if
-/// it has not done it for that long.
+/// A distributed rate limiter with one limit per subject, shared by all processes. A subject that
+/// has been idle for a whole period may use its full limit in a burst.
 ///
-/// The generic cell rate algorithm (ITU-T I.371): one moment for each subject, until which what it
-/// did has used its rate up; moved by compare-and-set, and gone by itself when it is past.
+/// It implements the generic cell rate algorithm (ITU-T I.371). Each subject has one key with its
+/// theoretical arrival time, which is advanced by compare-and-set and expires once that time has
+/// passed.
 public final class RateLimiter {
 
     private final Store store;
@@ -21,12 +22,12 @@ public final class RateLimiter {
     private final long perMillis;
     private final double intervalMillis;
 
-    /// A limiter of a name.
+    /// Creates a handle to the named limiter.
     ///
-    /// @param name its keys are below `rates/NAME/`
-    /// @param limit how often
-    /// @param per in which time
-    /// @throws ConcordException.InvalidRequest when the limit or the time is not positive
+    /// @param name the name; its keys are stored under `rates/NAME/`
+    /// @param limit the number of permits per period
+    /// @param per the period
+    /// @throws ConcordException.InvalidRequest if the limit or the period is not positive
     public RateLimiter(Store store, String name, int limit, Duration per) {
         if (limit < 1 || per.toMillis() < 1) {
             throw new ConcordException.InvalidRequest(
@@ -38,9 +39,9 @@ public final class RateLimiter {
         this.intervalMillis = (double) perMillis / limit;
     }
 
-    /// Whether a subject may, which then counts.
+    /// Acquires a permit for a subject if one is available.
     ///
-    /// @return zero when it may, else how long to wait before it may try again
+    /// @return zero on success, otherwise the time to wait before retrying
     public Duration tryAcquire(String subject) {
         String key = prefix + subject;
         while (true) {
@@ -50,7 +51,7 @@ public final class RateLimiter {
                     Math.max(now, entry.map(it -> it.value().as(Double.class)).orElse(now));
             double next = usedUntil + intervalMillis;
             double excess = next - now - perMillis;
-            // What is less than a millisecond is the arithmetic's, not the subject's.
+            // An excess below one millisecond is rounding error.
             if (excess >= 1) {
                 return Duration.ofMillis((long) Math.ceil(excess));
             }

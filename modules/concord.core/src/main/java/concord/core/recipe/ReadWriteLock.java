@@ -5,13 +5,13 @@ import concord.core.Value;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A lock between processes that any number may have who only read, or one who writes. In the order
-/// in which they came: who reads waits for a writer who came before, also for one who still waits.
+/// A fair distributed lock for any number of readers or one writer. It is granted in arrival order:
+/// a reader waits for every earlier writer, even one that is still waiting.
 ///
-/// What is said of holders and their tokens at [Lock] counts here too.
+/// The notes on lost locks and fencing tokens in [Lock] also apply here.
 public final class ReadWriteLock {
 
-    /// The ends of keys, by which a place is told for what it is.
+    /// The key suffixes that distinguish readers from writers.
     private static final String READS = "r";
 
     private static final String WRITES = "w";
@@ -20,26 +20,27 @@ public final class ReadWriteLock {
     private final String prefix;
     private final Duration ttl;
 
-    /// The lock of a name.
+    /// Creates a handle to the named lock.
     ///
-    /// @param name its keys are below `rwlocks/NAME/`; none may be called `NAME/…` as well
-    /// @param ttl how long it stays locked after a holder's process has died
+    /// @param name the name; its keys are stored under `rwlocks/NAME/`, so no other read-write lock
+    ///     may be named `NAME/…`
+    /// @param ttl how long the lock stays held after a holder's process dies
     public ReadWriteLock(Store store, String name, Duration ttl) {
         this.store = store;
         this.prefix = "rwlocks/" + name + "/";
         this.ttl = ttl;
     }
 
-    /// Waits until nobody writes, but no longer than this.
+    /// Waits up to the given timeout to acquire the shared read lock.
     ///
-    /// @return the lock as it is held, or empty when the time is over
+    /// @return the held lock, or empty on timeout
     public Optional<Lock.Held> read(Duration patience) {
         return acquire(new Place.Queue(READS, key -> key.endsWith(WRITES), 1), patience);
     }
 
-    /// Waits until nobody reads or writes, but no longer than this.
+    /// Waits up to the given timeout to acquire the exclusive write lock.
     ///
-    /// @return the lock as it is held, or empty when the time is over
+    /// @return the held lock, or empty on timeout
     public Optional<Lock.Held> write(Duration patience) {
         return acquire(new Place.Queue(WRITES, _ -> true, 1), patience);
     }

@@ -6,8 +6,7 @@ import concord.core.Value;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A semaphore between processes: so many holders at a time, the others in the order in which they
-/// came.
+/// A fair distributed counting semaphore. Waiters acquire permits in arrival order.
 public final class Semaphore {
 
     private final Store store;
@@ -15,13 +14,13 @@ public final class Semaphore {
     private final int permits;
     private final Duration ttl;
 
-    /// The semaphore of a name.
+    /// Creates a handle to the named semaphore.
     ///
-    /// @param name its keys are below `semaphores/NAME/`; none may be called `NAME/…` as well, for
-    ///   whoever holds or awaits that one would count here
-    /// @param permits how many may hold it at a time; the same in every process
-    /// @param ttl how long a permit stays taken after its holder's process has died
-    /// @throws ConcordException.InvalidRequest when there are no permits
+    /// @param name the name; its keys are stored under `semaphores/NAME/`, so no other semaphore
+    ///     may be named `NAME/…`, or its holders and waiters would be counted in this one
+    /// @param permits the maximum number of concurrent holders; must be the same in every process
+    /// @param ttl how long a permit stays held after the holder's process dies
+    /// @throws ConcordException.InvalidRequest if `permits` is less than 1
     public Semaphore(Store store, String name, int permits, Duration ttl) {
         if (permits < 1) {
             throw new ConcordException.InvalidRequest(
@@ -33,16 +32,16 @@ public final class Semaphore {
         this.ttl = ttl;
     }
 
-    /// Waits for a permit, but no longer than this.
+    /// Waits up to the given timeout to acquire a permit.
     ///
-    /// @return the permit, or empty when the time is over
+    /// @return the permit, or empty on timeout
     public Optional<Permit> acquire(Duration patience) {
         String prefix = "semaphores/" + name + "/";
         return Place.acquire(store, prefix, Value.json("null"), ttl, permits, patience)
                 .map(Permit::new);
     }
 
-    /// A permit. Kept alive until it is closed.
+    /// A held permit, which is kept alive until closed.
     public static final class Permit implements AutoCloseable {
 
         private final Place place;
@@ -51,19 +50,20 @@ public final class Semaphore {
             this.place = place;
         }
 
-        /// Whether it is surely held: false as soon as no keep-alive was answered for its time to
-        /// live, by the clock of this process, and so before another can have it.
+        /// Returns whether the permit is certain to be held. This turns false once no keep-alive
+        /// has been acknowledged for the TTL, by the local clock, which is before another process
+        /// can acquire it.
         public boolean isHeld() {
             return place.isKept();
         }
 
-        /// Has an action run when the permit is lost, on a thread of its own; at once if it is lost
-        /// already. Giving it up is no loss.
+        /// Registers an action to run on its own thread when the permit is lost, or immediately if
+        /// it already is. Releasing does not trigger it.
         public void onLost(Runnable action) {
             place.onLost(action);
         }
 
-        /// Gives the permit back.
+        /// Releases the permit.
         @Override
         public void close() {
             place.close();

@@ -7,18 +7,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A lock between processes that behaves as Java's own do: the thread that has locked it unlocks
-/// it, and may lock it again meanwhile.
+/// Adapts a distributed lock to the JDK's interface: reentrant, and owned by the thread that
+/// acquired it.
 final class ThreadLock implements java.util.concurrent.locks.Lock {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
     private final Lock lock;
 
-    /// Who has it in this process, and how often.
+    /// Tracks the owning thread and its hold count.
     private final ReentrantLock threads = new ReentrantLock();
 
-    /// Only of use to the thread that has it.
+    /// Guarded by `threads`.
     private Optional<Lock.Held> held = Optional.empty();
 
     ThreadLock(Lock lock) {
@@ -110,7 +110,7 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
         }
     }
 
-    /// Not possible: whoever waits here would have to be woken by another process.
+    /// Unsupported, because waiters would have to be signalled across processes.
     @Override
     public Condition newCondition() {
         throw new UnsupportedOperationException("a distributed lock does not support conditions");

@@ -4,38 +4,38 @@ import java.net.SocketAddress;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Which way somebody has come in.
+/// The origin of a call.
 ///
-/// @param entrance by which door
-/// @param remote from where, empty when it was from within the process
-/// @param trace the trace that his request is part of
+/// @param entrance the API that received it
+/// @param remote the client's address; empty for an in-process call
+/// @param trace the trace context of the request
 public record Arrival(Entrance entrance, Optional<SocketAddress> remote, TraceContext trace) {
 
-    /// The application around an embedded member.
+    /// The origin of calls from the embedding application.
     public static final Arrival EMBEDDED =
             new Arrival(Entrance.EMBEDDED, Optional.empty(), TraceContext.NONE);
 
-    /// From another process.
+    /// Returns the origin of a remote call.
     public static Arrival from(Entrance entrance, SocketAddress remote, TraceContext trace) {
         return new Arrival(entrance, Optional.of(remote), trace);
     }
 
-    /// What a call belongs to that this thread makes: the trace of its request, or else the one
-    /// that the thread works in, as the application around an embedded member may have it.
+    /// Returns the trace context of the request or, if it has none, that of the current thread,
+    /// which the embedding application may have set.
     public TraceContext within() {
         return trace.isPresent() ? trace : TraceContext.current();
     }
 
-    /// The doors.
+    /// The API through which a call arrives.
     public enum Entrance {
-        /// The API of this process.
+        /// The in-process Java API.
         EMBEDDED,
         /// HTTP.
         HTTP,
         /// gRPC.
         GRPC;
 
-        /// The name in lower case.
+        /// Returns the name in lower case.
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);

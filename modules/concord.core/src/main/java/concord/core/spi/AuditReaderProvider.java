@@ -3,11 +3,12 @@ package concord.core.spi;
 import concord.core.Settings;
 import concord.core.audit.AuditTrail;
 
-/// Reads the audit trail of a member from its files, whether the member runs or not. For commands.
+/// Reads a member's audit trail directly from its files, whether or not the member is running. Used
+/// by the command line.
 public interface AuditReaderProvider {
 
-    /// The trail of the member that has these settings.
+    /// Opens the trail of the member with the given settings.
     ///
-    /// @throws concord.core.ConcordException.NotFound when there is none
+    /// @throws concord.core.ConcordException.NotFound if the trail does not exist
     AuditTrail read(Settings settings);
 }

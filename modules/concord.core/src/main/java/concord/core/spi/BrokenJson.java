@@ -4,18 +4,18 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/// What is said of JSON that cannot be read: the cause, without advice for programmers of the
+/// Turns JSON parse errors into messages for users, without Jackson's advice on configuring the
 /// parser.
 public final class BrokenJson {
 
-    /// How Jackson writes a second place into a message.
+    /// Matches a secondary source location in a Jackson message.
     private static final Pattern SOURCE =
             Pattern.compile("\\[Source: [^;]*; (line: \\d+, column: \\d+)]");
 
     private static final Pattern ADVICE = Pattern.compile("(, from|: enable) `[^`]*`( to allow)?");
     private static final Pattern NO_NUMBER = Pattern.compile("Non-standard token '([^']+)'.*");
 
-    /// The end of an object or an array, where another part of it should be.
+    /// Matches the error for a closing bracket where a field or an element was expected.
     private static final Pattern END =
             Pattern.compile(
                     "Unexpected character \\('([}\\]])'.*(field name|valid value).*",
@@ -23,7 +23,7 @@ public final class BrokenJson {
 
     private BrokenJson() {}
 
-    /// Why a text is no JSON.
+    /// Returns the reason why parsing failed.
     public static String why(JsonProcessingException e) {
         String message = SOURCE.matcher(e.getOriginalMessage()).replaceAll("$1");
         if (message.contains("Invalid UTF-8")) {
@@ -45,7 +45,8 @@ public final class BrokenJson {
                 : ADVICE.matcher(message).replaceAll("");
     }
 
-    /// How many bytes the byte-order mark has with which some editors and shells begin a file.
+    /// Returns the length of the leading byte-order mark that some editors and shells write, or 0
+    /// if there is none.
     public static int markLength(byte[] utf8) {
         return utf8.length >= 3
                         && utf8[0] == (byte) 0xef
@@ -55,7 +56,7 @@ public final class BrokenJson {
                 : 0;
     }
 
-    /// Makes white space of a byte-order mark, so that every other byte keeps its place.
+    /// Overwrites a leading byte-order mark with spaces, which preserves all offsets.
     public static void clearMark(byte[] utf8) {
         Arrays.fill(utf8, 0, markLength(utf8), (byte) ' ');
     }

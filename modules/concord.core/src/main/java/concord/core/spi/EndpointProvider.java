@@ -5,25 +5,25 @@ import concord.core.Setting;
 import concord.core.Settings;
 import java.util.List;
 
-/// Makes a server over a store: a way in from outside the process. A launcher starts every one that
-/// is linked.
+/// A service provider for a server that exposes a store to other processes. The launcher starts all
+/// linked providers.
 public interface EndpointProvider {
 
-    /// The settings that the server understands.
+    /// Returns the settings that the server defines.
     List<Setting<?>> settings();
 
-    /// Starts the server. The store stays the launcher's to close.
+    /// Starts the server. The launcher remains responsible for closing the store.
     ///
-    /// @throws concord.core.ConcordException.OpenFailed when it cannot listen, with what to do
+    /// @throws concord.core.ConcordException.OpenFailed if the server cannot listen
     Endpoint start(Settings settings, Concord concord);
 
-    /// A server that runs.
+    /// A running server.
     interface Endpoint extends AutoCloseable {
 
-        /// Where it listens, for people: `http://127.0.0.1:4000`.
+        /// Returns the listen address for display, such as `http://127.0.0.1:4000`.
         String address();
 
-        /// Stops to accept, finishes what is under way and ends.
+        /// Stops accepting requests, completes those in progress and shuts down.
         @Override
         void close();
     }

@@ -6,73 +6,73 @@ import concord.core.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Puts proposals into one order that all members agree on, and drives the [Machine] in that order.
+/// A consensus engine, which totally orders proposals across members and applies them to the
+/// [Machine].
 ///
-/// Architecture invariant: an engine knows no key, no value and no operation.
+/// Architecture invariant: an engine knows nothing of keys, values or operations.
 public interface Engine extends AutoCloseable {
 
-    /// Hands a proposal over. It is completed when it is committed, durable on a majority and
-    /// applied here; proposals of one thread are ordered as it made them.
+    /// Submits a proposal. It completes once it is committed, durable on a majority and applied
+    /// locally. Proposals from one thread keep their submission order.
     ///
-    /// A proposal that is refused by an exception from this method was never proposed. One that
-    /// fails later has its [Proposal#fail].
+    /// If this method throws, nothing was proposed. Later failures are reported through
+    /// [Proposal#fail].
     ///
-    /// @param patienceNanos how long to wait for room when too much is waiting to be committed
-    /// @throws concord.core.ConcordException.Overloaded when there is still no room then, or the
-    ///   store may not hold more
-    /// @throws concord.core.ConcordException.Unavailable when this member cannot accept writes
+    /// @param patienceNanos how long to wait for capacity when too many proposals are pending
+    /// @throws concord.core.ConcordException.Overloaded if that wait times out, or the store is
+    ///     full
+    /// @throws concord.core.ConcordException.Unavailable if this member cannot accept writes
     void propose(Proposal proposal, long patienceNanos);
 
-    /// Takes a proposal back whose caller waits no longer, if it is not on its way yet.
+    /// Withdraws a proposal whose caller has stopped waiting, unless it has been sent.
     ///
-    /// @return true when it never will take effect; false when nobody knows
+    /// @return true if it will never take effect; false if the outcome is unknown
     boolean withdraw(Proposal proposal);
 
-    /// Completes when the local state holds all that a read of this level must see. A future that
-    /// is already complete means that there is nothing to wait for; any other is the caller's own,
-    /// who cancels it when he waits no longer.
+    /// Returns a read barrier, which completes once the local state satisfies the consistency
+    /// level. The future is already complete if no wait is needed. Otherwise it belongs to the
+    /// caller, which cancels it to stop waiting.
     CompletableFuture<Void> barrier(Consistency level);
 
-    /// The log time that an entry made now would have: the clock that keys and leases expire by.
+    /// Returns the log time that a new entry would have. Keys and leases expire by this clock.
     long timeMillis();
 
-    /// The bounds of memory that count: the smallest of all members, as far as they are known.
+    /// Returns the effective memory limits: the lowest known among all members.
     ///
-    /// @param own this member's
+    /// @param own this member's limits
     default MemoryBounds bounds(MemoryBounds own) {
         return own;
     }
 
-    /// Refuses what would stay in memory, such as a watch, while this member's heap is full.
+    /// Rejects an operation that retains memory, such as a watch, while this member's heap is full.
     ///
-    /// @throws concord.core.ConcordException.Overloaded with what to do
+    /// @throws concord.core.ConcordException.Overloaded if the heap is full
     default void requireMemory() {}
 
-    /// The largest value that all members accept, as far as it is known: the smallest of their
-    /// limits counts.
+    /// Returns the effective maximum value size: the lowest known limit among all members.
     default long valueMaxBytes() {
         return Long.MAX_VALUE;
     }
 
-    /// What the engine knows of itself now.
+    /// Returns the current status.
     EngineStatus status();
 
-    /// The members, and how they are changed.
+    /// Returns the membership API.
     Cluster cluster();
 
-    /// Stops in order: what was accepted is committed or failed, then the state is made durable. A
-    /// second call does nothing.
+    /// Shuts down gracefully: commits or fails all accepted proposals, then makes the state
+    /// durable. Idempotent.
     @Override
     void close();
 
-    /// What an engine knows of itself at one moment.
+    /// A snapshot of an engine's status.
     ///
     /// @param role the member's role
-    /// @param leader the leader's name, where one is known
+    /// @param leader the leader's name, if known
     /// @param term the Raft term
     /// @param commitIndex the last log index known to be committed
-    /// @param appliedIndex the last log index applied here
-    /// @param problem why the member does not serve, empty when it does
+    /// @param appliedIndex the last log index applied on this member
+    /// @param problem why the member is not ready; empty if it is
     record EngineStatus(
             Role role,
             Optional<String> leader,

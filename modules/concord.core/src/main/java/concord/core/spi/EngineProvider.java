@@ -6,43 +6,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Makes an [Engine]. A module that replicates `provides` one.
+/// A service provider for an [Engine], implemented by a replication module.
 public interface EngineProvider {
 
-    /// The settings that the engine understands besides core's.
+    /// Returns the settings that the engine adds to those of the core module.
     List<Setting<?>> settings();
 
-    /// The versions of what the engine writes, by what it is: `data directory`.
+    /// Returns the versions of the formats that the engine writes, keyed by a name such as
+    /// `data directory`.
     default Map<String, Integer> formats() {
         return Map.of();
     }
 
-    /// Opens the engine over a fresh machine, which it restores to its last durable state.
+    /// Opens the engine and restores an empty state machine to the last durable state.
     ///
     /// @param settings the member's settings
-    /// @param machine what the engine drives
-    /// @param observer hears what happens
-    /// @param surroundings its clocks and wires
-    /// @throws concord.core.ConcordException.OpenFailed when it cannot, with what to do
+    /// @param machine the state machine to drive
+    /// @param observer receives the engine's events
+    /// @param surroundings the clocks and the network
+    /// @throws concord.core.ConcordException.OpenFailed if the engine cannot be opened
     Engine open(Settings settings, Machine machine, Observer observer, Surroundings surroundings);
 
-    /// A cluster that was made from one member's data.
+    /// A cluster recovered from one member's data.
     ///
-    /// @param oldCluster the id of the cluster that has lost its majority
-    /// @param newCluster the id of the new one
-    /// @param index the last entry of the old log that the new cluster has
+    /// @param oldCluster the id of the cluster that lost its quorum
+    /// @param newCluster the id of the new cluster
+    /// @param index the index of the last log entry carried over
     record Recovered(String oldCluster, String newCluster, long index) {}
 
-    /// Makes a cluster of one member from the data of a member whose cluster has lost its majority
-    /// for good. The member must not run, and is not opened.
+    /// Forms a single-member cluster from the data of a member whose cluster has permanently lost
+    /// its quorum. The member must be stopped, and this method does not start it.
     ///
     /// @param settings the member's settings
     /// @param lost the names of all other members
-    /// @param machine a fresh one, which has the state of the new cluster afterwards
-    /// @param observer hears what happens
-    /// @param surroundings its clocks
-    /// @throws concord.core.ConcordException when it is refused, with what to do; nothing was
-    ///   changed
+    /// @param machine an empty state machine, which receives the state of the new cluster
+    /// @param observer receives the engine's events
+    /// @param surroundings the clocks
+    /// @throws concord.core.ConcordException if recovery is refused; nothing was changed
     Recovered recover(
             Settings settings,
             Set<String> lost,

@@ -8,73 +8,72 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Something that happened to a member, for observers.
+/// An event that a member reports to its [Observer]s.
 public sealed interface Event {
 
-    /// The member serves.
+    /// The member is ready to serve.
     ///
     /// @param node its name
-    /// @param took from the call to the first moment that it could serve
+    /// @param took the startup time
     record Opened(String node, Duration took) implements Event {}
 
-    /// The member has stopped as it was asked to.
+    /// The member was closed on request.
     ///
     /// @param node its name
     record Closed(String node) implements Event {}
 
-    /// The member has stopped by itself, because it could no longer be trusted.
+    /// The member stopped itself after a failure that made it unsafe to continue.
     ///
     /// @param node its name
-    /// @param reason what happened and what to do
-    /// @param cause what was thrown
+    /// @param reason the failure and the remedy
+    /// @param cause the exception
     record Failed(String node, String reason, Throwable cause) implements Event {}
 
-    /// The leader changed, or is not known for the moment.
+    /// The leader changed or became unknown.
     ///
-    /// @param node the member that tells
-    /// @param leader the new leader's name, empty when there is none
-    /// @param term the term
+    /// @param node the reporting member
+    /// @param leader the new leader's name; empty if there is none
+    /// @param term the Raft term
     record LeaderChanged(String node, String leader, long term) implements Event {}
 
-    /// A write that a crash had cut short was removed from the end of the log. It had never been
+    /// A write torn by a crash was truncated from the end of the log. It had never been
     /// acknowledged.
     ///
-    /// @param segment the log's file
-    /// @param offset where it was cut
-    /// @param bytes how many bytes were removed
-    /// @param copy where the file was copied to before
+    /// @param segment the log segment
+    /// @param offset the offset of the truncation
+    /// @param bytes the number of bytes removed
+    /// @param copy a copy of the segment before the repair
     record TailRepaired(Path segment, long offset, long bytes, Path copy) implements Event {}
 
-    /// Proposals of this member were committed and applied here, in one batch.
+    /// A batch of this member's proposals was committed and applied locally.
     ///
-    /// @param proposals how many
-    /// @param nanos from the moment the batch was complete, in nanoseconds
+    /// @param proposals the number of proposals
+    /// @param nanos the time since the batch was assembled
     record Committed(int proposals, long nanos) implements Event {}
 
-    /// An entry of the log was applied here, whoever had proposed it.
+    /// A log entry, proposed by any member, was applied locally.
     ///
-    /// @param index its index
-    /// @param commands how many commands it has
-    /// @param nanos how long it took, in nanoseconds
+    /// @param index its log index
+    /// @param commands the number of commands in it
+    /// @param nanos the time taken to apply it
     record Applied(long index, int commands, long nanos) implements Event {}
 
-    /// A read has waited until the local state held all that it must see. Reads that need not wait
-    /// are not told of.
+    /// A read finished waiting at its barrier. Reads that do not wait are not reported.
     ///
-    /// @param level how fresh it has to be
-    /// @param nanos how long it has waited, in nanoseconds
-    /// @param passed whether it came through; it was given up else
+    /// @param level the consistency level
+    /// @param nanos the time waited
+    /// @param passed true if the barrier completed, false if the wait was abandoned
     record BarrierPassed(Consistency level, long nanos, boolean passed) implements Event {}
 
-    /// A step of something that is traced is over here. Told for what is sampled alone.
+    /// A step of a traced operation ended on this member. Reported only for sampled traces.
     ///
-    /// @param node the member that has taken it
-    /// @param step which
-    /// @param trace what the step is a part of
-    /// @param startNanos when it began, by [System#nanoTime]
-    /// @param endNanos when it ended
-    /// @param index the log index that it is about, 0 where it is about none
-    /// @param passed whether it came to its end; it was given up else
+    /// @param node the member
+    /// @param step the step
+    /// @param trace the parent trace context
+    /// @param startNanos the start, by [System#nanoTime]
+    /// @param endNanos the end, by the same clock
+    /// @param index the related log index, or 0 if there is none
+    /// @param passed true if the step completed, false if it was abandoned
     record Traced(
             String node,
             Step step,
@@ -85,40 +84,40 @@ public sealed interface Event {
             boolean passed)
             implements Event {}
 
-    /// The steps of a write, in their order, and that of a read.
+    /// The traced steps: those of a write in order, then that of a read.
     enum Step {
-        /// A proposal waits until its batch goes out, on the member that was asked.
+        /// A proposal waits for its batch to be sent, on the member that received the request.
         PROPOSE,
-        /// A batch is on its way, until it is committed: from the member that was asked, and from
-        /// the leader where that is another.
+        /// A batch is replicated until it commits. Reported by the receiving member, and by the
+        /// leader if that is a different member.
         COMMIT,
-        /// An entry is applied, on the same members.
+        /// An entry is applied. Reported by the same members as [#COMMIT].
         APPLY,
-        /// A read waits until the local state holds all that it must see.
+        /// A read waits until the local state satisfies its consistency level.
         BARRIER
     }
 
-    /// A snapshot is durable.
+    /// A snapshot was written durably.
     ///
     /// @param file its file
-    /// @param index the log index that it stands at
+    /// @param index the last log index that it includes
     /// @param bytes its size
-    /// @param took how long it took to write
+    /// @param took the time taken to write it
     record SnapshotWritten(Path file, long index, long bytes, Duration took) implements Event {}
 
-    /// A snapshot could not be written; the log keeps what it would have held.
+    /// A snapshot could not be written. The log retains the entries that it would have covered.
     ///
-    /// @param index the log index that it would have stood at
-    /// @param cause why
+    /// @param index the log index of the snapshot
+    /// @param cause the failure
     record SnapshotFailed(long index, Throwable cause) implements Event {}
 
-    /// Members have different states at the same point of the log. Those that differ from the
-    /// majority stop; where there is none, somebody has to decide.
+    /// Members have different states at the same log index. Those that differ from the majority
+    /// stop; without a majority, an operator must intervene.
     ///
-    /// @param node the member that has found out
+    /// @param node the member that detected the divergence
     /// @param index the log index
     /// @param hashes each member's state hash
-    /// @param odd those that differ from the majority, empty when there is none
+    /// @param odd the members that differ from the majority; empty if there is no majority
     record Diverged(String node, long index, Map<String, String> hashes, Set<String> odd)
             implements Event {
 
@@ -129,41 +128,41 @@ public sealed interface Event {
         }
     }
 
-    /// The disk has too little room: writes are refused until there is more.
+    /// Disk space is low, and writes are refused until some is freed.
     ///
     /// @param directory the data directory
-    /// @param usableBytes what is left
-    /// @param neededBytes what has to be free
+    /// @param usableBytes the free space
+    /// @param neededBytes the required free space
     record DiskFull(Path directory, long usableBytes, long neededBytes) implements Event {}
 
-    /// The disk has room again: writes are accepted.
+    /// Disk space has been freed, and writes are accepted again.
     ///
     /// @param directory the data directory
-    /// @param usableBytes what is free
+    /// @param usableBytes the free space
     record DiskFreed(Path directory, long usableBytes) implements Event {}
 
-    /// A call from outside without a valid token was refused.
+    /// A remote call without a valid token was rejected.
     ///
-    /// @param node the member that he asked
-    /// @param remote his address
-    /// @param slowed whether he had done so before too often to be looked at
+    /// @param node the member that received it
+    /// @param remote the client's address
+    /// @param slowed whether the client was throttled after too many failures
     record LoginRefused(String node, String remote, boolean slowed) implements Event {}
 
-    /// The cluster has its first token.
+    /// The cluster's root token was created.
     ///
-    /// @param node the member that has made it
-    /// @param file where it stands, when the operator has not chosen it himself
+    /// @param node the member that created it
+    /// @param file the file with its secret, unless the operator supplied the secret
     record RootTokenMade(String node, Optional<Path> file) implements Event {}
 
-    /// A backup was made.
+    /// A backup was created.
     ///
-    /// @param node the member that has made it
-    /// @param name of its file
-    /// @param revision that it holds
-    /// @param keys how many there are
-    /// @param bytes the size of the file
-    /// @param took how long it took
-    /// @param kept whether the member keeps it, or somebody has come for it
+    /// @param node the member that created it
+    /// @param name the file name
+    /// @param revision the revision that it contains
+    /// @param keys the number of keys
+    /// @param bytes the file size
+    /// @param took the time taken
+    /// @param kept true if the member stores it, false for a download
     record BackupMade(
             String node,
             String name,
@@ -174,16 +173,16 @@ public sealed interface Event {
             boolean kept)
             implements Event {}
 
-    /// A backup that is made by the schedule could not be made; it is tried again.
+    /// A scheduled backup failed and will be retried.
     ///
     /// @param node the member
-    /// @param cause why
+    /// @param cause the failure
     record BackupFailed(String node, Throwable cause) implements Event {}
 
-    /// Kept backups were deleted, because there are newer ones.
+    /// Old backups were deleted by the retention policy.
     ///
-    /// @param node the member that has kept them
-    /// @param names of their files
+    /// @param node the member that stored them
+    /// @param names their file names
     record BackupsDeleted(String node, List<String> names) implements Event {
 
         /// Keeps a copy.
@@ -192,26 +191,26 @@ public sealed interface Event {
         }
     }
 
-    /// The whole store was replaced by a backup.
+    /// The store was restored from a backup.
     ///
-    /// @param node the member that was asked to
-    /// @param name of the backup's file
-    /// @param backupRevision the revision that the backup holds
-    /// @param revision the store's revision from now on
-    /// @param keys how many there are
-    /// @param took how long it took, from the first byte
+    /// @param node the member that received the request
+    /// @param name the file name of the backup
+    /// @param backupRevision the revision of the backup
+    /// @param revision the store's new revision
+    /// @param keys the number of keys
+    /// @param took the time taken, from the first byte
     record BackupRestored(
             String node, String name, long backupRevision, long revision, long keys, Duration took)
             implements Event {}
 
-    /// The root token that the operator has chosen is none, because the cluster had one before.
+    /// The operator-supplied root token was ignored, because the cluster already had one.
     ///
-    /// @param node the member that was given it
+    /// @param node the member that it was supplied to
     record RootTokenIgnored(String node) implements Event {}
 
-    /// The first token could not be made: nobody can come in from outside.
+    /// The root token could not be created, so no remote caller can authenticate.
     ///
     /// @param node the member
-    /// @param cause why
+    /// @param cause the failure
     record RootTokenFailed(String node, Throwable cause) implements Event {}
 }

@@ -3,16 +3,16 @@ package concord.core.spi;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// The state at one position, pinned until it is closed.
+/// A snapshot of the state at one log position, pinned in memory until closed.
 public interface Image extends AutoCloseable {
 
-    /// Where it stands in the log.
+    /// Returns the log position of the snapshot.
     Position position();
 
-    /// Writes it. The same state gives the same bytes. Does not close `target`.
+    /// Serializes the snapshot. Equal states produce identical bytes. Does not close `target`.
     void writeTo(OutputStream target) throws IOException;
 
-    /// Lets the store forget what only this image still sees. A second call does nothing.
+    /// Releases the versions that only this snapshot retains. Idempotent.
     @Override
     void close();
 }

@@ -6,74 +6,81 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/// The state that an engine drives. Pure: the same entries in the same order give the same answers
-/// and the same snapshot bytes on every member; no clock, no randomness, no I/O inside `apply`.
+/// The replicated state machine that an engine drives. It is deterministic: the same entries in the
+/// same order produce the same replies and snapshot bytes on every member. `apply` uses no clock,
+/// randomness or I/O.
 ///
-/// One thread at a time applies, captures and restores. An exception from `apply` means that this
-/// member can no longer be trusted: the engine must stop it.
+/// Only one thread at a time may apply, capture or restore. If `apply` throws, the state is
+/// unreliable and the engine must stop the member.
 public interface Machine {
 
-    /// The format that members read who do not say which ones they read: that of the first release.
+    /// The command format of the first release, assumed for members that do not advertise their
+    /// formats.
     int FIRST_FORMAT = 4;
 
-    /// The newest encoding of commands that it reads. An engine keeps with each entry which one it
-    /// has: the newest that all members read.
+    /// Returns the newest command format that this machine reads. An engine writes each entry in
+    /// the newest format that all members read, and records that format with the entry.
     int commandFormat();
 
-    /// The newest format that an entry had, also one that a restored image stands for; 0 when the
-    /// machine does not keep it. On any thread.
+    /// Returns the newest format of any applied entry, including those covered by a restored
+    /// snapshot, or 0 if the machine does not track it. Thread-safe.
     default int reachedFormat() {
         return 0;
     }
 
-    /// Whether an entry takes its turn in its session. The engine asks before it applies one, on
-    /// every member, and applies an entry that is not admitted without its commands: it has taken
-    /// effect already, or its member sends it again. An entry of no known origin is always
-    /// admitted.
+    /// Returns whether an entry is the next in its session. The engine calls this on every member
+    /// before applying an entry. An entry that is not admitted is applied without its commands:
+    /// either it is a duplicate, or its proposer will resend it. Entries without an origin are
+    /// always admitted.
     boolean admit(Origin origin);
 
-    /// The last entry of a member that was admitted; on the thread that applies.
+    /// Returns the origin of the last entry admitted from a member. Must be called on the apply
+    /// thread.
     Optional<Origin> last(String node);
 
-    /// Applies an entry that was proposed by this member, whose commands are still at hand. Leaves
-    /// each answer in its proposal.
+    /// Applies a locally proposed entry, whose commands need no decoding. Stores each reply in its
+    /// proposal.
     void apply(Position at, List<? extends Proposal> proposals);
 
-    /// Applies such an entry, which has that format. With the first entry of a format the machine
-    /// goes over to the images that belong to it, as those do that apply the entry's bytes: all
-    /// members write the same bytes at the same entry, and none that a member cannot read.
+    /// Applies a locally proposed entry of the given format. The first entry of a format switches
+    /// the machine to the matching snapshot format, as it does on members that apply the encoded
+    /// entry. All members therefore write identical snapshots at the same index, and never one that
+    /// a member cannot read.
     ///
-    /// @throws concord.core.ConcordException.Damaged when the format is not known
+    /// @throws concord.core.ConcordException.Damaged if the format is unknown
     default void apply(Position at, int format, List<? extends Proposal> proposals) {
         apply(at, proposals);
     }
 
-    /// Applies an entry from its bytes: a replay, or another member's.
+    /// Applies an encoded entry, during replay or when another member proposed it.
     ///
     /// @param format the entry's [#commandFormat]
-    /// @param commands the bytes of its proposals, one after the other
-    /// @return how many commands there were
-    /// @throws concord.core.ConcordException.Damaged when the bytes or the format are not known
+    /// @param commands its encoded proposals, concatenated
+    /// @return the number of commands
+    /// @throws concord.core.ConcordException.Damaged if the bytes are corrupt or the format is
+    ///     unknown
     int apply(Position at, int format, ByteBuffer commands);
 
-    /// How much memory the state takes, about, in bytes, without the history that it may have; on
-    /// any thread. History beyond that counts while a reader has it.
+    /// Estimates the memory used by the state in bytes, excluding history within its limit. History
+    /// beyond the limit is counted while a reader pins it. Thread-safe.
     ///
-    /// @param historyBytes how much history it may have
+    /// @param historyBytes the memory limit of the history
     default long heldBytes(long historyBytes) {
         return 0;
     }
 
-    /// A handle of the state as it is now, in constant time; written later, while writes go on.
+    /// Captures the current state in constant time. The image can be serialized later, concurrently
+    /// with writes.
     Image capture();
 
-    /// Replaces the whole state by a written image, or changes nothing when it throws.
+    /// Replaces the whole state with a serialized image. If this method throws, the state is
+    /// unchanged.
     ///
-    /// @return where the image stands in the log
-    /// @throws concord.core.ConcordException.Damaged when it is not a whole image of a known
-    ///   version
+    /// @return the log position of the image
+    /// @throws concord.core.ConcordException.Damaged if the image is incomplete, corrupt or of an
+    ///     unknown version
     Position restore(InputStream image) throws IOException;
 
-    /// Gives the state's memory back. Called at most once, in the end: nothing more is asked of it.
+    /// Releases the memory of the state. Called at most once, as the last call on the machine.
     default void release() {}
 }

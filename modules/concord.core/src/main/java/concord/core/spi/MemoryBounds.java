@@ -3,25 +3,25 @@ package concord.core.spi;
 import concord.core.ConcordException;
 import concord.core.Settings;
 
-/// How much memory the state may take. Every member holds all of it, so the smallest of all
-/// members' bounds count.
+/// The memory limits of the state. Every member holds the whole state, so the lowest limits among
+/// the members apply.
 ///
-/// They are held against a change before it is proposed, never while it is applied: members that
-/// know different bounds for a moment still have the same state.
+/// Limits are checked before a change is proposed, never when it is applied, so members that
+/// briefly disagree on them cannot diverge.
 ///
-/// @param storeBytes for all but the history, `limits.store-max-bytes`
-/// @param historyBytes for the history, `history.max-bytes`
+/// @param storeBytes the limit for everything but the history, `limits.store-max-bytes`
+/// @param historyBytes the limit for the history, `history.max-bytes`
 public record MemoryBounds(long storeBytes, long historyBytes) {
 
     private static final long MIB = 1 << 20;
 
-    /// Those of one member.
+    /// Returns the limits configured for one member.
     public static MemoryBounds of(Settings settings) {
         return new MemoryBounds(
                 settings.get(Settings.STORE_MAX_BYTES), settings.get(Settings.HISTORY_MAX_BYTES));
     }
 
-    /// These where no member's store may hold more than that: the history has as much less.
+    /// Caps the store limit at `smallest` and scales the history limit in proportion.
     public MemoryBounds within(long smallest) {
         return smallest >= storeBytes
                 ? this
@@ -29,11 +29,11 @@ public record MemoryBounds(long storeBytes, long historyBytes) {
                         smallest, (long) ((double) smallest / storeBytes * historyBytes));
     }
 
-    /// Refuses what does not fit.
+    /// Checks that a write fits within the store limit.
     ///
-    /// @param heldBytes how much the store holds, [Machine#heldBytes]
-    /// @param moreBytes how much is to be added
-    /// @throws ConcordException.Overloaded with what to do
+    /// @param heldBytes the current usage, from [Machine#heldBytes]
+    /// @param moreBytes the additional memory needed
+    /// @throws ConcordException.Overloaded if the limit would be exceeded
     public void check(long heldBytes, long moreBytes) {
         if (heldBytes + moreBytes > storeBytes) {
             throw new ConcordException.Overloaded(

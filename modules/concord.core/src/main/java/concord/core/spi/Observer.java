@@ -4,46 +4,45 @@ import concord.core.Concord;
 import concord.core.audit.AuditTrail;
 import java.util.Optional;
 
-/// Hears what happens to a member, and, where it wants to, what is asked of it.
+/// Receives a member's events and, optionally, observes its operations and requests.
 @FunctionalInterface
 public interface Observer extends AutoCloseable {
 
-    /// Something happened. Called on the thread where it happens: be quick, do not block and do not
+    /// Handles an event on the thread that caused it. Must return quickly, and must not block or
     /// call the store.
     void on(Event event);
 
-    /// What sees the operations on the member. Asked once, before the member is opened; where no
-    /// observer wants to see operations, they cost nothing.
+    /// Returns the observer of operations, if any. Called once, before the member opens. Without
+    /// any such observer, operations incur no overhead.
     default Optional<OperationObserver> operations() {
         return Optional.empty();
     }
 
-    /// What sees the requests to servers over the member. Asked once, before the member is opened.
+    /// Returns the observer of server requests, if any. Called once, before the member opens.
     default Optional<RequestObserver> requests() {
         return Optional.empty();
     }
 
-    /// The trail that it writes of what it sees, for those who want to read it. Asked once, before
-    /// the member is opened.
+    /// Returns the audit trail that this observer writes, if any. Called once, before the member
+    /// opens.
     default Optional<AuditTrail> trail() {
         return Optional.empty();
     }
 
-    /// A page of what it knows, for those who run the member: servers over the member show it.
-    /// Asked once, before the member is opened.
+    /// Returns a page for the member's servers to expose to operators, if any. Called once, before
+    /// the member opens.
     default Optional<OperatorPage> page() {
         return Optional.empty();
     }
 
-    /// The member serves, and may be asked for what it is from now on. Called once, before
-    /// [Event.Opened].
+    /// Signals that the member is ready and may be queried. Called once, before [Event.Opened].
     default void serving(Concord concord) {
-        // most hear all they need from events
+        // most observers need only events
     }
 
-    /// The member has ended, or could not be opened: nothing is told any more.
+    /// Signals that the member has stopped or failed to open. No events follow.
     @Override
     default void close() {
-        // most hold nothing
+        // most observers hold no resources
     }
 }

@@ -4,12 +4,13 @@ import concord.core.Setting;
 import concord.core.Settings;
 import java.util.List;
 
-/// Makes an [Observer] for each member that is opened. Metrics, traces and audit plug in here.
+/// A service provider that creates an [Observer] for each member. Metrics, tracing and auditing
+/// plug in here.
 public interface ObserverProvider {
 
-    /// The settings that the observer understands.
+    /// Returns the settings that the observer defines.
     List<Setting<?>> settings();
 
-    /// An observer for a member.
+    /// Creates the observer for a member.
     Observer open(Settings settings);
 }

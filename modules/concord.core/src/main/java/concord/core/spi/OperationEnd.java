@@ -4,15 +4,15 @@ import concord.core.ErrorCode;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// How an operation has ended.
+/// The outcome of an operation.
 ///
-/// @param failure why it took no effect, empty when it did; also a condition that did not hold,
-///   which the store answers by a value
-/// @param revision the store's revision after a write, 0 where none is known
-/// @param made the id of what was made, such as a token or a lease
-/// @param keys how many keys it has changed, where only the end tells
-/// @param durationNanos how long it took, in nanoseconds
-/// @param trace what it was in its trace: what an observer gave it, or else its caller's
+/// @param failure the error, or empty on success; includes failed conditions, which the store
+///     returns rather than throws
+/// @param revision the store's revision after a write, or 0 if unknown
+/// @param made the id of the created resource, such as a token or a lease
+/// @param keys the number of keys changed, if that is known only on completion
+/// @param durationNanos the duration
+/// @param trace the trace context that an observer assigned, or else the caller's
 public record OperationEnd(
         Optional<ErrorCode> failure,
         long revision,
@@ -21,7 +21,7 @@ public record OperationEnd(
         long durationNanos,
         TraceContext trace) {
 
-    /// `ok`, or the name of the error code.
+    /// Returns `ok` or the name of the error code.
     public String result() {
         return failure.map(ErrorCode::name).orElse("ok");
     }

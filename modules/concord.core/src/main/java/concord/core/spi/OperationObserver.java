@@ -4,70 +4,69 @@ import concord.core.Consistency;
 import concord.core.ErrorCode;
 import java.util.Optional;
 
-/// Sees each operation on a member, whichever way it came in: from its beginning to its end, and
-/// also when it is refused. The one place for what metrics, audit and traces tell of operations.
+/// Observes the start and end of operations from every API, including rejected ones. This is the
+/// single source of operation data for metrics, auditing and tracing.
 ///
-/// All of it is called by several threads at once.
+/// Implementations must be thread-safe.
 public interface OperationObserver {
 
-    /// Whether it wants to hear of operations of a kind at all. Asked once a kind, when the member
-    /// is opened.
+    /// Returns whether this observer subscribes to a kind of operation. Called once per kind, when
+    /// the member opens.
     boolean hears(OperationKind kind);
 
-    /// Whether it wants to see the read that is about to begin. Asked before every read of a kind
-    /// that it hears, so it has to take a few nanoseconds: a read of one key takes a hundred.
-    /// Whatever is no read it sees each time.
+    /// Returns whether to sample the read that is about to start. Called before every read of a
+    /// subscribed kind, so it must take only a few nanoseconds: a single-key read takes about a
+    /// hundred. Other operations are always observed.
     ///
-    /// @param level how fresh the read has to be
+    /// @param level the consistency level of the read
     default boolean wants(OperationKind kind, Consistency level) {
         return true;
     }
 
-    /// The same, for one to whom it matters which way the read came in.
+    /// Like [#wants(OperationKind, Consistency)], for observers whose sampling depends on the
+    /// origin of the call.
     default boolean wants(OperationKind kind, Consistency level, Arrival arrival) {
         return wants(kind, level);
     }
 
-    /// A read that it did not want to see has ended.
+    /// Called when an unsampled read ends.
     ///
-    /// @param level how fresh the read had to be
-    /// @param failure why it failed, empty when it did not
+    /// @param level the consistency level of the read
+    /// @param failure the error, or empty on success
     default void passed(OperationKind kind, Consistency level, Optional<ErrorCode> failure) {
-        // it did not want to see it
+        // ignored by default
     }
 
-    /// A read that it did not see was refused, because of who the caller is. Whatever else is
-    /// refused it sees.
+    /// Called when an unsampled read fails authentication or authorization. Other rejected
+    /// operations are observed through [#begin].
     ///
     /// @param why `UNAUTHORIZED` or `FORBIDDEN`
     default void denied(OperationCall call, ErrorCode why) {
-        // it did not want to see it
+        // ignored by default
     }
 
-    /// An operation begins. Called on the caller's thread, before the call is held against the
-    /// caller's permissions, and may let him wait.
+    /// Called on the caller's thread when an operation starts, before authorization. May block.
     ///
-    /// @throws concord.core.ConcordException when the operation must not happen: then it does not,
-    ///   and the caller gets this failure, or that of an observer before. Others see it fail
+    /// @throws concord.core.ConcordException to veto the operation; the caller receives the first
+    ///     observer's veto, and other observers see the operation fail
     Observation begin(OperationCall call);
 
-    /// An operation under way.
+    /// The observation of one running operation.
     @FunctionalInterface
     interface Observation {
 
-        /// One that nobody is interested in.
+        /// An observation that does nothing.
         Observation NONE = _ -> {};
 
-        /// What the operation belongs to from here on, in the trace that it is part of. It is
-        /// [TraceContext#current] while the operation is carried out, and is told to every observer
-        /// at the end.
+        /// Returns the trace context for the operation. It is [TraceContext#current] during
+        /// execution and is passed to every observer at the end.
         default TraceContext trace() {
             return TraceContext.NONE;
         }
 
-        /// The operation has ended. Called once; on the caller's thread where the caller waits, and
-        /// before he is answered. Where he has a future it is called on the thread that completes
-        /// it, and must not block.
+        /// Called once when the operation ends. For a synchronous call it runs on the caller's
+        /// thread, before the call returns. For an asynchronous call it runs on the thread that
+        /// completes the future, and must not block.
         void ended(OperationEnd end);
     }
 }

@@ -1,12 +1,13 @@
 package concord.core.spi;
 
-/// Where in the log an entry stands.
+/// The position of an entry in the log.
 ///
-/// @param term the term of the leader that made it
-/// @param index its index, ascending without gaps but for entries of the engine's own
-/// @param logTimeMillis the leader's wall clock when it was made; the machine never lets it go back
+/// @param term the term of the leader that created it
+/// @param index its index; consecutive except for the engine's internal entries
+/// @param logTimeMillis the leader's wall-clock time at its creation; the machine keeps log time
+///     monotonic
 public record Position(long term, long index, long logTimeMillis) {
 
-    /// Before the first entry.
+    /// The position before the first entry.
     public static final Position START = new Position(0, -1, 0);
 }

@@ -4,52 +4,53 @@ import concord.core.ConcordException;
 import concord.core.Settings;
 import java.nio.ByteBuffer;
 
-/// A change on its way into the log: bytes to write, and a caller who waits. Made by core alone; an
-/// engine moves it and hands it to [Machine#apply] where it was proposed here, so that nothing is
-/// decoded twice.
+/// A command to append to the log, together with its waiting caller. Only the core module creates
+/// proposals. On the proposing member, the engine passes the same object to [Machine#apply], which
+/// avoids decoding it.
 public interface Proposal {
 
-    /// What a proposal may have beside one value of the largest size, in bytes: keys, conditions,
-    /// the text of a query.
+    /// The bytes allowed in a proposal beyond one value of maximum size, for keys, conditions and
+    /// query text.
     int BESIDE_VALUE_MAX_BYTES = 1 << 20;
 
-    /// The largest proposal there is, in bytes. Core makes none that is larger, so an engine that
-    /// carries this carries all.
+    /// Returns the maximum size of a proposal in bytes. The core module never exceeds it, so an
+    /// engine need not support more.
     static long maxBytes(Settings settings) {
         return settings.get(Settings.VALUE_MAX_BYTES) + BESIDE_VALUE_MAX_BYTES;
     }
 
-    /// How many bytes [#writeTo] writes.
+    /// Returns the number of bytes that [#writeTo] writes.
     int length();
 
     /// Writes the encoded change, exactly [#length] bytes.
     void writeTo(ByteBuffer target);
 
-    /// Whether it may leave more in the store than there was. What does not is accepted as long as
-    /// there is any room at all, because it is what makes room.
+    /// Returns whether the proposal may grow the store. Other proposals are accepted as long as any
+    /// space remains, because they are the way to free space.
     default boolean addsData() {
         return true;
     }
 
-    /// The format of commands that it came with ([Machine#commandFormat]). An engine refuses it as
-    /// long as a member reads only older ones.
+    /// Returns the command format that introduced this command ([Machine#commandFormat]). An engine
+    /// rejects the proposal while any member reads only older formats.
     default int format() {
         return 0;
     }
 
-    /// What its caller's work belongs to.
+    /// Returns the caller's trace context.
     default TraceContext trace() {
         return TraceContext.NONE;
     }
 
-    /// Releases the answer that the machine has left in it. May run code of the caller: never
-    /// called from the thread that applies.
+    /// Delivers the reply that the machine stored. May run caller code, so it must never be called
+    /// on the apply thread.
     void complete();
 
-    /// How long its caller waits for the engine, in nanoseconds; `Long.MAX_VALUE` when the caller
-    /// sees to that himself. The engine then fails it with a time-out that says what is known.
+    /// Returns the timeout for the engine to enforce, or `Long.MAX_VALUE` if the caller enforces
+    /// its own. On expiry, the engine fails the proposal with a timeout that states the outcome as
+    /// far as it is known.
     long limitNanos();
 
-    /// Ends the wait with a failure, which says what is known of the outcome.
+    /// Fails the proposal with an exception that states the outcome as far as it is known.
     void fail(ConcordException failure);
 }

@@ -2,27 +2,27 @@ package concord.core.spi;
 
 import java.net.SocketAddress;
 
-/// Sees each request to a server over a member, from its headers to the end of its answer. What it
-/// asks of the member is seen by an [OperationObserver].
+/// Observes each server request, from its headers to the end of its response. The resulting
+/// operations are reported to an [OperationObserver].
 ///
-/// Called by several threads at once.
+/// Implementations must be thread-safe.
 @FunctionalInterface
 public interface RequestObserver {
 
-    /// One that looks at nothing.
+    /// An observer that does nothing.
     RequestObserver NONE = _ -> Observation.NONE;
 
-    /// A request begins. Called on the thread that will answer it; must not block.
+    /// Called when a request starts, on the thread that handles it. Must not block.
     Observation begin(Request request);
 
-    /// A request, without what its client alone may know: no path, no header, no body.
+    /// Describes a request without its potentially sensitive path, headers and body.
     ///
     /// @param entrance HTTP or gRPC
-    /// @param method of HTTP: `GET`; `_OTHER` for one that is none of HTTP's own
-    /// @param route what answers it: `/api/v1/kv/{key}`, or `concord.v1.Kv/Get`; empty when there
-    ///   is no such thing
-    /// @param remote where it comes from
-    /// @param trace what its headers say that it is part of
+    /// @param method the HTTP method, such as `GET`, or `_OTHER` for a non-standard one
+    /// @param route the matched route, such as `/api/v1/kv/{key}` or `concord.v1.Kv/Get`; empty if
+    ///     none matched
+    /// @param remote the client's address
+    /// @param trace the trace context from the headers
     record Request(
             Arrival.Entrance entrance,
             String method,
@@ -30,21 +30,23 @@ public interface RequestObserver {
             SocketAddress remote,
             TraceContext trace) {}
 
-    /// A request under way.
+    /// The observation of one running request.
     @FunctionalInterface
     interface Observation {
 
-        /// One that nobody is interested in.
+        /// An observation that does nothing.
         Observation NONE = _ -> {};
 
-        /// What operations for it belong to, where that is not what its headers said.
+        /// Returns the trace context for the request's operations, if it differs from the one in
+        /// the headers.
         default TraceContext trace() {
             return TraceContext.NONE;
         }
 
-        /// It is answered, or its client is gone. Called once; must not block.
+        /// Called once, when the response is complete or the client has disconnected. Must not
+        /// block.
         ///
-        /// @param status the status of HTTP: `404`, or of gRPC: `NOT_FOUND`
+        /// @param status the HTTP status, such as `404`, or the gRPC status, such as `NOT_FOUND`
         void ended(String status);
     }
 }

@@ -3,46 +3,46 @@ package concord.core.spi;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// What a member has around it: clocks, the wires to the other members, and what the environment
-/// tells it alone. A test brings others, so that time and the network do what it says.
+/// A member's environment: its clocks, the network to its peers, and the root token from the
+/// process environment. Tests substitute their own to control time and inject network faults.
 public interface Surroundings {
 
-    /// The clocks of this machine, and wires that hold nothing up.
+    /// The system clocks and a network without injected faults.
     Surroundings REAL = new Surroundings() {};
 
-    /// The wall clock. It may jump, and those of two members may be hours apart.
+    /// Returns the wall clock, which may jump and may differ between members by hours.
     default InstantSource wallClock() {
         return InstantSource.system();
     }
 
-    /// A clock that only goes forward, in nanoseconds from an arbitrary moment.
+    /// Returns monotonic time, in nanoseconds from an arbitrary origin.
     default long nanoTime() {
         return System.nanoTime();
     }
 
-    /// The first token of the cluster, where the operator has chosen it.
+    /// Returns the secret of the root token, if the operator supplied one.
     default Optional<String> rootToken() {
         return Optional.ofNullable(System.getenv("CONCORD_ROOT_TOKEN")).map(Typed::text);
     }
 
-    /// The wires between members.
+    /// Returns the interceptor for messages between members.
     default Wire wire() {
         return Wire.OPEN;
     }
 
-    /// Decides when a message between two members arrives.
+    /// Controls when, and whether, messages between members are delivered.
     @FunctionalInterface
     interface Wire {
 
-        /// Every message arrives at once.
+        /// Delivers every message immediately.
         Wire OPEN = (_, _, delivery) -> delivery.run();
 
-        /// Takes a message on its way. Messages of one direction arrive in the order in which they
-        /// were taken; a message whose delivery is never run is lost.
+        /// Accepts a message for delivery. Messages in one direction arrive in the order accepted.
+        /// A message is lost if `delivery` is never run.
         ///
-        /// @param from the name of the member that sends it
-        /// @param to the name of the member that it is for
-        /// @param delivery lets it arrive; may be run on any thread, now or later
+        /// @param from the name of the sender
+        /// @param to the name of the recipient
+        /// @param delivery delivers the message; may run on any thread, now or later
         void carry(String from, String to, Runnable delivery);
     }
 }

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Where something belongs in a distributed trace, as W3C Trace Context writes it in headers. Core
-/// carries it from a request to the engine and looks at nothing in it.
+/// A position in a distributed trace, in the header format of W3C Trace Context. The core module
+/// propagates it from a request to the engine without interpreting it.
 ///
-/// @param traceparent version, trace id, span id and flags; empty when there is no trace
-/// @param tracestate what vendors add, empty when there is nothing
+/// @param traceparent version, trace id, span id and flags; empty if there is no trace
+/// @param tracestate vendor-specific data, possibly empty
 public record TraceContext(String traceparent, String tracestate) {
 
     /// No trace.
@@ -26,8 +26,8 @@ public record TraceContext(String traceparent, String tracestate) {
     private static final int SPAN_ID_END = 52;
     private static final int LAST_OF_FLAGS = 54;
 
-    /// The context of headers. As the standard wants it, what is not well formed is as good as not
-    /// there (W3C Trace Context, §3.2.2.5 and §4.3).
+    /// Parses the headers. A malformed `traceparent` is treated as absent (W3C Trace Context,
+    /// §3.2.2.5 and §4.3).
     public static TraceContext of(Optional<String> traceparent, Optional<String> tracestate) {
         return traceparent
                 .map(String::strip)
@@ -36,32 +36,32 @@ public record TraceContext(String traceparent, String tracestate) {
                 .orElse(NONE);
     }
 
-    /// What this thread's work belongs to: that of the operation that it carries out.
+    /// Returns the context of the operation that the current thread is executing.
     public static TraceContext current() {
         return CURRENT.orElse(NONE);
     }
 
-    /// Whether there is a trace.
+    /// Returns whether there is a trace.
     public boolean isPresent() {
         return !traceparent.isEmpty();
     }
 
-    /// Whether the trace is one that is recorded, as its flags say (W3C Trace Context, §3.2.2.4).
+    /// Returns whether the sampled flag is set (W3C Trace Context, §3.2.2.4).
     public boolean isSampled() {
         return isPresent() && Character.digit(traceparent.charAt(LAST_OF_FLAGS), 16) % 2 == 1;
     }
 
-    /// Does something that belongs here.
+    /// Runs `work` with this as the current context.
     public <T> T during(Supplier<T> work) {
         return isPresent() ? ScopedValue.where(CURRENT, this).call(work::get) : work.get();
     }
 
-    /// The id of the trace, 32 characters of hexadecimal; empty when there is none.
+    /// Returns the trace id as 32 hexadecimal digits, or an empty string if there is no trace.
     public String traceId() {
         return isPresent() ? traceparent.substring(TRACE_ID, TRACE_ID_END) : "";
     }
 
-    /// The id of the span, 16 characters of hexadecimal; empty when there is none.
+    /// Returns the span id as 16 hexadecimal digits, or an empty string if there is no trace.
     public String spanId() {
         return isPresent() ? traceparent.substring(SPAN_ID, SPAN_ID_END) : "";
     }

@@ -15,15 +15,14 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What people type, copy and save, read in one way wherever it comes in: settings, variables,
-/// options, queries and files. A form that has one meaning is taken; one that could have two, such
-/// as `10MB` or `1,000`, is refused.
+/// Lenient parsers for user input, shared by settings, environment variables, options, queries and
+/// files. Unambiguous forms are accepted; ambiguous ones, such as `10MB` or `1,000`, are rejected.
 ///
-/// Each method throws an [IllegalArgumentException] for what it does not understand; the caller
-/// says what it was for and what is allowed.
+/// The methods throw [IllegalArgumentException] for invalid input. The caller is expected to report
+/// the field and the allowed values.
 public final class Typed {
 
-    /// What nobody sees, and what word processors and web pages add to what is copied from them.
+    /// Leading and trailing invisible characters, as pasted from word processors and web pages.
     private static final Pattern UNSEEN_ENDS =
             Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
 
@@ -40,7 +39,7 @@ public final class Typed {
 
     private Typed() {}
 
-    /// A text of one line, without what nobody sees around it, and without a pair of quotes, which
+    /// Strips surrounding invisible characters from a line, and one pair of quotes, which
     /// `docker run --env-file` leaves in variables.
     public static String text(String given) {
         String text = UNSEEN_ENDS.matcher(given).replaceAll("");
@@ -48,18 +47,18 @@ public final class Typed {
         return quoted.matches() ? UNSEEN_ENDS.matcher(quoted.group(2)).replaceAll("") : text;
     }
 
-    /// A text as a message shows it: what nobody sees is written out.
+    /// Escapes invisible characters for display in a message.
     public static String shown(String text) {
         return UNSEEN.matcher(text)
                 .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
     }
 
-    /// A word in lower case.
+    /// Cleans the input as [#text] does and converts it to lower case.
     public static String word(String given) {
         return text(given).toLowerCase(Locale.ROOT);
     }
 
-    /// Whether something is to be: `true`, `yes`, `on` or `1`, or the opposite.
+    /// Parses a boolean: `true`, `yes`, `on` or `1`, and `false`, `no`, `off` or `0`.
     public static boolean flag(String given) {
         return switch (word(given)) {
             case "true", "yes", "on", "1" -> true;
@@ -68,7 +67,7 @@ public final class Typed {
         };
     }
 
-    /// A whole number, such as `100000` or `100_000`.
+    /// Parses an integer, such as `100000` or `100_000`.
     public static long number(String given) {
         String text = text(given);
         if (!DIGITS.matcher(text).matches()) {
@@ -77,7 +76,7 @@ public final class Typed {
         return Long.parseLong(text.replace("_", ""));
     }
 
-    /// A size in bytes, such as `512KiB`, `10Mi` or `1.5 GiB`.
+    /// Parses a size in bytes, such as `512KiB`, `10Mi` or `1.5 GiB`.
     public static long size(String given) {
         Matcher parts = SIZE.matcher(word(given));
         if (!parts.matches()) {
@@ -88,7 +87,7 @@ public final class Typed {
         return amount.multiply(BigDecimal.valueOf(1L << (10 * power))).longValueExact();
     }
 
-    /// A time where a bare number is seconds, as in most commands.
+    /// Parses a duration, treating a bare number as seconds as most commands do.
     public static Duration seconds(String given) {
         String text = word(given);
         return SECONDS.matcher(text).matches()
@@ -96,8 +95,8 @@ public final class Typed {
                 : time(text);
     }
 
-    /// A time, such as `500ms`, `30s`, `1m30s`, `1.5h` or `PT15M`. A bare number is none: it could
-    /// be milliseconds or seconds.
+    /// Parses a duration, such as `500ms`, `30s`, `1m30s`, `1.5h` or `PT15M`. A bare number is
+    /// rejected, because it could mean milliseconds or seconds.
     public static Duration time(String given) {
         String text = word(given);
         if (text.startsWith("p")) {
@@ -134,10 +133,10 @@ public final class Typed {
         return Duration.ofSeconds(seconds[0].longValueExact(), seconds[1].longValue());
     }
 
-    /// A path. One that is there as it is written is meant so. Else `~/` is the home directory, as
-    /// in a shell; variables are not known here.
+    /// Parses a path. An existing path is taken literally. Otherwise `~/` expands to the home
+    /// directory, as in a shell; variables are not expanded.
     ///
-    /// @throws UnclearException for what would be a directory of a strange name
+    /// @throws UnclearException if the path has an unexpanded variable or typographic quotes
     public static Path path(String given) {
         if (isThere(given.strip())) {
             return Path.of(given.strip());
@@ -166,9 +165,9 @@ public final class Typed {
         }
     }
 
-    /// The text of a file: UTF-8, or what its byte-order mark says that it is.
+    /// Decodes a file as UTF-8, or in the encoding that its byte-order mark indicates.
     ///
-    /// @throws CharacterCodingException when it is neither
+    /// @throws CharacterCodingException if the bytes are invalid in that encoding
     public static String decoded(byte[] file) throws CharacterCodingException {
         boolean isMarked = false;
         Charset charset = StandardCharsets.UTF_8;
@@ -183,7 +182,7 @@ public final class Typed {
         return isMarked || text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 
-    /// What could be understood, and surely is not meant so.
+    /// Thrown for input that is well-formed but almost certainly a mistake.
     public static final class UnclearException extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 

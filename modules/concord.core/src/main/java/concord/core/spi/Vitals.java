@@ -6,18 +6,18 @@ import concord.core.audit.AuditCounts;
 import java.util.List;
 import java.util.Optional;
 
-/// What a member measures of itself at one moment, for those who look every few seconds.
+/// A snapshot of a member's statistics, intended for polling every few seconds.
 ///
-/// @param status what it knows of itself
-/// @param oldestRevision the oldest revision that can be asked for
-/// @param historyBytes how much memory the history keeps, about
-/// @param heldBytes how much memory the store takes but for its history, about
-/// @param storeMaxBytes how much it may take, on every member
-/// @param expiredKeys how many keys have expired since the state was loaded last
-/// @param watchers how many watches there are
-/// @param watchLag how many revisions the watch has to read that is farthest behind
-/// @param audit what has become of what was to be written to the audit trail, where there is one
-/// @param members the members, as the leader knows them; empty on all others
+/// @param status the member's status
+/// @param oldestRevision the oldest available revision
+/// @param historyBytes the estimated memory used by the history
+/// @param heldBytes the estimated memory used by the store, excluding the history
+/// @param storeMaxBytes the cluster-wide limit on `heldBytes`
+/// @param expiredKeys the number of keys expired since the state was last loaded
+/// @param watchers the number of open watches
+/// @param watchLag the lag of the slowest watch, in revisions
+/// @param audit the audit counters, if auditing is enabled
+/// @param members the leader's view of the members; empty on other members
 public record Vitals(
         Status status,
         long oldestRevision,
@@ -35,7 +35,7 @@ public record Vitals(
         members = List.copyOf(members);
     }
 
-    /// Without what is known of the store's memory.
+    /// Creates statistics with `heldBytes` and `storeMaxBytes` set to 0.
     public Vitals(
             Status status,
             long oldestRevision,

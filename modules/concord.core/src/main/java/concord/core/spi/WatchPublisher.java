@@ -7,14 +7,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// Watches for subscribers. Each has begun when `subscribe` returns, so that nothing written after
-/// it is missed; a virtual thread of its own waits for demand before it waits for changes. What
-/// every store gives out as its publisher.
+/// The publisher of changes that all stores use. Each subscriber's watch has started by the time
+/// `subscribe` returns, so no later write is missed. A virtual thread per subscriber waits for
+/// demand and then for changes.
 public final class WatchPublisher implements Flow.Publisher<Changes> {
 
     private final Supplier<Watcher> watches;
 
-    /// A publisher that begins a watch for each subscriber.
+    /// Creates a publisher that starts one watch per subscriber.
     public WatchPublisher(Supplier<Watcher> watches) {
         this.watches = watches;
     }
@@ -24,7 +24,7 @@ public final class WatchPublisher implements Flow.Publisher<Changes> {
         new Run(subscriber, begin()).start();
     }
 
-    /// Gives the watch that has begun, or throws why it has not.
+    /// Starts a watch. The supplier returns it, or rethrows the failure to start it.
     private Supplier<Watcher> begin() {
         try {
             Watcher watcher = watches.get();
