@@ -1,4 +1,4 @@
-/// Small programs that coordinate through a store of their own. Each prints what it does.
+/// Small coordination examples, each with its own embedded store. Each prints what it does.
 module example.coordination {
     requires concord.core;
 

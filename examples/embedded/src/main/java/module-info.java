@@ -1,4 +1,4 @@
-/// An application that keeps its data in a Concord store of its own: no server, no other process.
+/// An application that embeds a Concord store and needs no server.
 module example.embedded {
     requires concord.core;
 

@@ -1,4 +1,4 @@
-/// A loader of the Debian package index, into a store of its own or over HTTP into a server.
+/// Loads the Debian package index into an embedded store, or into a server over HTTP.
 module example.packages {
     requires concord.core;
     requires java.net.http;

@@ -1,4 +1,4 @@
-/// An application that is built like any other: Concord comes from a repository.
+/// A standalone project that gets Concord from a Maven repository.
 module example.standalone {
     requires concord.core;
 }

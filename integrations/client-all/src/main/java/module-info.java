@@ -1,13 +1,13 @@
-/// The client of a server, with its libraries in packages of its own.
+/// The client with its dependencies shaded.
 ///
-/// It is the module `concord.client` in another jar, for applications that have gRPC, protobuf or
-/// Guava in other versions. What is exported is the same.
+/// This is an alternative jar of the module `concord.client`, with the same exports, for
+/// applications that use other versions of gRPC, protobuf or Guava.
 ///
-/// @uses concord.client.lib.io.grpc.LoadBalancerProvider of gRPC
-/// @uses concord.client.lib.io.grpc.ManagedChannelProvider of gRPC
-/// @uses concord.client.lib.io.grpc.NameResolverProvider of gRPC
+/// @uses concord.client.lib.io.grpc.LoadBalancerProvider loaded by gRPC
+/// @uses concord.client.lib.io.grpc.ManagedChannelProvider loaded by gRPC
+/// @uses concord.client.lib.io.grpc.NameResolverProvider loaded by gRPC
 module concord.client {
-    requires transitive concord.core; // the store that it is
+    requires transitive concord.core; // the API that the client implements
     requires concord.tls; // certificates from files that may change
     requires java.logging; // warnings of gRPC and Netty
     requires jdk.unsupported; // sun.misc.Unsafe in Netty and protobuf

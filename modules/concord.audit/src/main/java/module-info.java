@@ -1,17 +1,16 @@
 import org.jspecify.annotations.NullMarked;
 
-/// What a member was asked, by whom, from where and with what result, written down line by line so
-/// that a change shows: the audit trail.
+/// A tamper-evident audit trail of a member's operations, with their callers, origins and results.
 ///
-/// Nothing is exported. Core finds its observer wherever the module is linked, and whoever reads
-/// the trail has it as a [concord.core.audit.AuditTrail]. Linked and not enabled it costs nothing.
+/// The module exports nothing. Core discovers its observer as a service, and readers use
+/// [concord.core.audit.AuditTrail]. It adds no overhead unless enabled.
 ///
-/// @provides concord.core.spi.ObserverProvider what writes the trail, with `audit.…`
-/// @provides concord.core.spi.AuditReaderProvider what reads it where no member runs
+/// @provides concord.core.spi.ObserverProvider the writer, configured by `audit.*`
+/// @provides concord.core.spi.AuditReaderProvider the offline reader
 @NullMarked
 module concord.audit {
-    requires concord.core; // what is observed
-    requires com.fasterxml.jackson.core; // lines are looked through by its streaming parser
+    requires concord.core; // the observer SPI
+    requires com.fasterxml.jackson.core; // queries scan lines with its streaming parser
     requires static org.jspecify; // null contracts, checked at compile time only
 
     provides concord.core.spi.ObserverProvider with

@@ -1,25 +1,24 @@
 import org.jspecify.annotations.NullMarked;
 
-/// What a test of Concord needs, or of a program that uses it.
+/// Tools for testing Concord and programs that use it.
 ///
-/// - For whoever writes an engine or a store: contracts, which are test classes to extend.
-/// - For whoever tests under faults: [concord.testkit.TestCluster], members in this process with a
-///   [concord.testkit.FaultyNetwork] and wall clocks that disagree; [concord.testkit.ManualClock]
-///   for time that stands still. [concord.testkit.ProcessCluster], real processes of the image that
-///   are killed and stopped.
-/// - For whoever wants to know whether it was right: [concord.testkit.History] records what clients
-///   asked and heard, [concord.testkit.Histories] checks it; [concord.testkit.WatchLog] and
-///   [concord.testkit.WatchCheck] do so for watches; [concord.testkit.Linearizability] is the
-///   search for any object.
-/// - For whoever documents it: [concord.testkit.ShellExample] runs the commands that a document
-///   shows, [concord.testkit.JavaExample] its Java.
+/// - **Contract tests** to extend when implementing an engine or a store.
+/// - **Fault injection:** [concord.testkit.TestCluster] runs in-process members with a
+///   [concord.testkit.FaultyNetwork] and clock skew. [concord.testkit.ProcessCluster] runs real
+///   processes to kill and stop. [concord.testkit.ManualClock] controls time.
+/// - **Consistency checks:** [concord.testkit.History] records client calls and
+///   [concord.testkit.Histories] checks them. [concord.testkit.WatchLog] and
+///   [concord.testkit.WatchCheck] do the same for watches. [concord.testkit.Linearizability] checks
+///   any sequential model.
+/// - **Documentation tests:** [concord.testkit.ShellExample] and [concord.testkit.JavaExample] run
+///   the examples of a page.
 ///
-/// For whoever writes an application nothing of its own is needed: `Concord.inMemory()` opens a
-/// store in a line.
+/// Ordinary application tests do not need this module: `Concord.inMemory()` opens a store in one
+/// line.
 @NullMarked
 module concord.testkit {
-    requires transitive concord.core; // whose stores and engines the contracts are about
-    requires java.net.http; // asks members of the image whether they serve, and who leads
+    requires transitive concord.core; // the stores and engines under test
+    requires java.net.http; // polls server processes for readiness and leadership
     requires transitive org.junit.jupiter.api; // contracts are JUnit classes, open to extension
     requires static org.jspecify; // null contracts, checked at compile time only
 

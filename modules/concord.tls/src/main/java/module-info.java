@@ -1,13 +1,13 @@
 import org.jspecify.annotations.NullMarked;
 
-/// Certificates and keys for whoever speaks TLS: read from PEM files, read anew when they change,
-/// and made for development.
+/// Loads TLS certificates and keys from PEM files, reloads them when they change, and generates
+/// them for development.
 ///
-/// Knows no socket. The members of a cluster, the HTTP server and the command line each bring their
-/// own settings and use it.
+/// The module opens no sockets. The Raft transport, the HTTP server and the command line use it
+/// with their own settings.
 @NullMarked
 module concord.tls {
-    requires transitive concord.core; // whose clocks whoever reloads files hands in
+    requires transitive concord.core; // the clocks used for reloading
     requires static org.jspecify; // null contracts, checked at compile time only
 
     exports concord.tls;

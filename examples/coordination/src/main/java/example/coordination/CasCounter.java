@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// A counter by compare-and-set: read, add, write if nobody else has written meanwhile, else again.
-/// ([concord.core.recipe.Counter] is this, ready to use.)
+/// A compare-and-set counter: read, increment, and retry if another writer got there first.
+/// [concord.core.recipe.Counter] is a ready-made version.
 final class CasCounter {
 
     private CasCounter() {}

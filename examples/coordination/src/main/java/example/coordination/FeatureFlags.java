@@ -12,8 +12,7 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Feature flags that every process knows at once: read all of them, then watch from the next
-/// revision on.
+/// Feature flags that propagate to every process: list them, then watch from the next revision.
 final class FeatureFlags {
 
     private FeatureFlags() {}

@@ -5,10 +5,10 @@ import concord.core.recipe.Lock;
 import java.io.PrintStream;
 import java.time.Duration;
 
-/// A lock between processes, and why what it protects has to look at the fencing token.
+/// A distributed lock, and why the protected resource must check the fencing token.
 final class MutualExclusion {
 
-    /// Something that must not be written by two at a time, such as a file server.
+    /// A resource that allows one writer at a time, such as a file server.
     private static final class Archive {
         private long newest;
 
@@ -33,7 +33,7 @@ final class MutualExclusion {
         try (Lock.Held slow = lock.acquire(Duration.ofSeconds(5)).orElseThrow()) {
             out.println("the first holder writes: " + archive.write(slow.token()));
 
-            // Its process stands still for so long that its lease ends, and it does not know.
+            // Simulate a pause so long that the lease expires without the holder noticing.
             store.leases().revoke(store.leases().list().getFirst().id());
             try (Lock.Held next = lock.acquire(Duration.ofSeconds(5)).orElseThrow()) {
                 out.println("the next holder writes: " + archive.write(next.token()));

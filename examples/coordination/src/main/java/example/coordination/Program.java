@@ -6,13 +6,13 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What the programs share: a store to run on and a place to print to.
+/// An example program, which receives a store and an output stream.
 @FunctionalInterface
 interface Program {
 
     void run(Store store, PrintStream out) throws Exception;
 
-    /// Runs on a durable store in a directory of its own.
+    /// Runs a program against a durable store in a temporary directory.
     static void main(Program program) throws Exception {
         Path directory = Files.createTempDirectory("concord");
         try (Concord concord = Concord.open(directory)) {

@@ -5,7 +5,7 @@ import concord.core.recipe.RateLimiter;
 import java.io.PrintStream;
 import java.time.Duration;
 
-/// A rate that holds over all processes together: three log-ins an hour.
+/// A rate limit shared by all processes: three logins per hour.
 final class RateLimiting {
 
     private RateLimiting() {}

@@ -12,8 +12,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 
-/// Service discovery: each instance registers under a lease; when its process dies, the lease ends
-/// and all that it registered is gone at once.
+/// Service discovery: each instance registers under a lease. When its process dies, the lease
+/// expires and all its registrations are removed atomically.
 final class ServiceDiscovery {
 
     private ServiceDiscovery() {}
@@ -28,7 +28,7 @@ final class ServiceDiscovery {
         store.leases().keepAlive(dying.id());
         out.println("mail is at " + instances(store, "mail"));
 
-        // The second one no longer keeps its lease alive.
+        // The second instance stops renewing its lease.
         try (Watcher watcher = store.watch(Watch.prefix("services/mail/").from(dying.id() + 2))) {
             out.println("gone: " + watcher.next().changes().getFirst().key());
         }

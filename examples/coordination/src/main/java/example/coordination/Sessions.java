@@ -8,7 +8,7 @@ import concord.core.Watcher;
 import java.io.PrintStream;
 import java.time.Duration;
 
-/// Sessions that end by themselves: a time to live, prolonged at every request.
+/// Sessions that expire when idle: each request renews the TTL.
 final class Sessions {
 
     record Session(String user, int requests) {}

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// A durable store inside an application. Run it twice: the second run finds what the first left.
+/// A durable store embedded in an application. Run it twice: the second run sees the data of the
+/// first.
 public final class Main {
 
-    /// What is stored as JSON: `{"title":"Dune","year":1965}`.
+    /// Stored as JSON: `{"title":"Dune","year":1965}`.
     record Book(String title, int year) {}
 
     private Main() {}
@@ -33,7 +34,7 @@ public final class Main {
         }
     }
 
-    /// Text keys and JSON values. When `put` returns, the value is on the disk.
+    /// String keys and JSON values. When `put` returns, the value is on disk.
     private static void countThisRun(Store store) {
         int before = store.get("runs").map(it -> it.value().as(Integer.class)).orElse(0);
         store.put("runs", Value.of(before + 1));
@@ -52,14 +53,14 @@ public final class Main {
         IO.println("returned " + returned.existed() + ", now " + store.get("lent/dune"));
     }
 
-    /// Keys and values of any bytes.
+    /// Binary keys and values.
     private static void bytes(Store store) {
         Key key = Key.of(new byte[] {0x00, (byte) 0xff});
         store.put(key, Value.raw("no JSON".getBytes(StandardCharsets.UTF_8)));
         IO.println("bytes " + store.get(key).orElseThrow().value().length());
     }
 
-    /// Many writes under way at once share their trips to the disk.
+    /// Pipelined writes share their disk syncs.
     private static void pipelining(Store store) {
         List<CompletableFuture<Written>> writes =
                 IntStream.range(0, 10_000)

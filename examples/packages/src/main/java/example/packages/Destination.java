@@ -4,10 +4,10 @@ import concord.core.Value;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Where documents are put.
+/// A store that documents are loaded into.
 interface Destination extends AutoCloseable {
 
-    /// What is stored under a key.
+    /// Returns the value stored under a key.
     CompletableFuture<Optional<Value>> get(String key);
 
     /// Stores a document. The future completes when it is durable.

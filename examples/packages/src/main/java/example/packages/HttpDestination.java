@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// A server, by its HTTP API. As many requests as are under way at once, so many connections.
+/// A server, accessed through its HTTP API with one connection per in-flight request.
 final class HttpDestination implements Destination {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -61,7 +61,7 @@ final class HttpDestination implements Destination {
 
     private HttpRequest.Builder request(String key) {
         try {
-            // This constructor percent-encodes what has to be.
+            // This constructor percent-encodes the path.
             URI path = new URI(null, null, "/api/v1/kv/" + key, null);
             return HttpRequest.newBuilder(server.resolve(path.toASCIIString()));
         } catch (URISyntaxException e) {

@@ -10,18 +10,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Puts documents where they are not yet. A load that was cut short goes on when it is run again.
+/// Stores the documents that are missing, so running it again resumes an interrupted load.
 final class Loader {
 
-    /// Is told, on the loader's thread, what becomes of each document.
+    /// Receives the outcome for each document, on the loader's thread.
     interface Listener {
-        /// The document was there before.
+        /// The document was already stored.
         void there(Document document);
 
-        /// Something else was there under its key, and will be replaced.
+        /// The key has a different value, which will be replaced.
         void differs(Document document);
 
-        /// All were looked for; what was not there is stored from here on.
+        /// All lookups are complete; the missing documents are stored next.
         void looked();
 
         /// The document is durable.
@@ -32,14 +32,14 @@ final class Loader {
     private final int window;
     private final Listener listener;
 
-    /// @param window how many requests are under way at once
+    /// @param window the maximum number of in-flight requests
     Loader(Destination destination, int window, Listener listener) {
         this.destination = destination;
         this.window = window;
         this.listener = listener;
     }
 
-    /// @throws CompletionException when a request failed; those under way with it were awaited
+    /// @throws CompletionException if a request fails, after all in-flight requests have completed
     void load(List<Document> documents) {
         List<Document> missing = new ArrayList<>();
         pipeline(
@@ -61,7 +61,7 @@ final class Loader {
 
     private record UnderWay<T>(Document document, CompletableFuture<T> answer) {}
 
-    /// Sends a request for each document, `window` of them ahead of the answer that is awaited.
+    /// Sends one request per document, with up to `window` in flight.
     private <T> void pipeline(
             List<Document> documents,
             Function<Document, ? extends CompletableFuture<? extends T>> request,

@@ -10,11 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Loads a package index into a store in a directory, or over HTTP into a server.
+/// Loads a package index into an embedded store, or into a server over HTTP.
 ///
-/// Prints a line for each document: `there`, `differs` or `stored` and its key, and `looked` when
-/// all were looked for. A document is stored when its line is printed, whatever becomes of this
-/// process.
+/// Prints `there`, `differs` or `stored` and the key for each document, and `looked` after all
+/// lookups. A document reported as stored is durable, even if this process then crashes.
 public final class Main {
     private static final String USAGE =
             """
@@ -55,7 +54,7 @@ public final class Main {
         return new EmbeddedDestination(Settings.parse(settings));
     }
 
-    /// Each line is one write to the system, so whoever reads them never sees half of one.
+    /// Prints each line with a single write, so readers never see a partial line.
     private record Lines(PrintStream out) implements Loader.Listener {
         @Override
         public void there(Document document) {

@@ -11,10 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The packages of a file that dpkg or apt wrote: `/var/lib/dpkg/status`, `apt-cache dumpavail`.
+/// Parses a dpkg or apt package list, such as `/var/lib/dpkg/status` or the output of
+/// `apt-cache dumpavail`.
 ///
-/// A package is a stanza of lines `Field: text`, ended by an empty line. A line that begins with a
-/// space goes on with the text of the field before.
+/// Each package is a stanza of `Field: text` lines, terminated by an empty line. A line that starts
+/// with a space continues the previous field.
 final class PackageIndex {
 
     private final Map<String, Document> documents = new LinkedHashMap<>();
@@ -23,8 +24,8 @@ final class PackageIndex {
 
     private PackageIndex() {}
 
-    /// A document `package/<name>/<version>` of each package: its fields as an object of texts. Of
-    /// packages with the same name and version the first is taken.
+    /// Returns one document per package, keyed `package/<name>/<version>`, with its fields as
+    /// strings. Of duplicates, the first is used.
     static List<Document> read(Path file) throws IOException {
         PackageIndex index = new PackageIndex();
         // Not Files.newBufferedReader, which throws at a byte that is not UTF-8.

@@ -10,7 +10,8 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/// Spring's cache in the store, where `concord.cache.ttl` says how long entries live.
+/// Auto-configures a cache manager backed by the store when `concord.cache.ttl`, the TTL of cache
+/// entries, is set.
 @AutoConfiguration(
         after = MemberAutoConfiguration.class,
         beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
@@ -19,7 +20,7 @@ public class CacheAutoConfiguration {
 
     static final String TTL = "concord.cache.ttl";
 
-    /// Made by Spring.
+    /// Called by Spring.
     public CacheAutoConfiguration() {}
 
     @Bean

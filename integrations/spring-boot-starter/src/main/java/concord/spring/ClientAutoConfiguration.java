@@ -8,14 +8,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/// The store of the servers at `concord.client.endpoints` as a bean. Spring closes the client after
-/// all that uses it.
+/// Auto-configures a client and its `Store` bean when `concord.client.endpoints` is set. Spring
+/// closes the client after the beans that depend on it.
 @AutoConfiguration
 @ConditionalOnProperty(ClientProperties.PREFIX + ".endpoints")
 @EnableConfigurationProperties(ClientProperties.class)
 public class ClientAutoConfiguration {
 
-    /// Made by Spring.
+    /// Called by Spring.
     public ClientAutoConfiguration() {}
 
     @Bean

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// `concord.client`: servers to use instead of a member in this application.
+/// The `concord.client` properties, for using remote servers instead of an embedded member.
 ///
-/// @param endpoints where they listen, such as `http://h1:4000,http://h2:4000`
-/// @param token what is shown to them
-/// @param authority who signs their certificates, in PEM
-/// @param certificate what is shown to servers that ask for a certificate, in PEM
+/// @param endpoints the server addresses, such as `http://h1:4000,http://h2:4000`
+/// @param token the token that authenticates the client
+/// @param authority the CA certificate of the servers, in PEM
+/// @param certificate the client certificate for mutual TLS, in PEM
 /// @param key its private key, in PEM
-/// @param timeout how long an operation may take
+/// @param timeout the timeout of an operation
 @ConfigurationProperties(ClientProperties.PREFIX)
 public record ClientProperties(
         @Nullable String endpoints,

@@ -14,13 +14,14 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/// `concord` in `/actuator/health`: up while the store serves reads and writes.
+/// Auto-configures the `concord` indicator of `/actuator/health`, which is up while the store
+/// serves reads and writes.
 @AutoConfiguration(after = MemberAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
 @ConditionalOnEnabledHealthIndicator("concord")
 public class HealthAutoConfiguration {
 
-    /// Made by Spring.
+    /// Called by Spring.
     public HealthAutoConfiguration() {}
 
     @Bean

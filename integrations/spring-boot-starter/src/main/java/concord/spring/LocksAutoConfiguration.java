@@ -12,13 +12,13 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/// Locks between the instances of an application, for Spring Integration and for ShedLock.
+/// Auto-configures distributed locks for Spring Integration and ShedLock.
 @AutoConfiguration(after = MemberAutoConfiguration.class)
 public class LocksAutoConfiguration {
 
     private static final Duration DEFAULT_TTL = Duration.ofSeconds(15);
 
-    /// Made by Spring.
+    /// Called by Spring.
     public LocksAutoConfiguration() {}
 
     @Configuration(proxyBeanMethods = false)

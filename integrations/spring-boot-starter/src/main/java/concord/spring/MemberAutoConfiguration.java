@@ -14,13 +14,14 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/// The store of a member that lives in the application as a bean, where there is none of servers.
-/// The properties below `concord` are its settings. Spring closes it after all that uses it.
+/// Auto-configures an embedded member and its `Store` bean, unless a client or another store is
+/// defined. Its settings are the `concord.*` properties. Spring closes it after the beans that
+/// depend on it.
 @AutoConfiguration(after = ClientAutoConfiguration.class)
 @ConditionalOnMissingBean({Store.class, Client.class})
 public class MemberAutoConfiguration {
 
-    /// Made by Spring.
+    /// Called by Spring.
     public MemberAutoConfiguration() {}
 
     @Bean

@@ -15,25 +15,25 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/// The settings of a member, as the application's properties have them: `concord.` and their name.
+/// Binds a member's settings from the application properties prefixed with `concord.`.
 final class MemberProperties {
 
     private static final String PREFIX = "concord";
 
-    /// What is below the prefix, and no setting of a member.
+    /// The properties under the prefix that are not member settings.
     private static final List<ConfigurationPropertyName> OTHERS =
             Stream.of("client", "in-memory", "cache", "locks").map(MemberProperties::name).toList();
 
     private MemberProperties() {}
 
-    /// @throws concord.core.ConcordException.InvalidRequest when one is not allowed, or is none
+    /// @throws concord.core.ConcordException.InvalidRequest if a setting is unknown or invalid
     static Settings of(Environment environment) {
         Map<String, String> texts = new TreeMap<>();
         Binder binder = Binder.get(environment);
         List<ConfigurationPropertyName> known =
                 Settings.known().stream().map(setting -> name(setting.name())).toList();
         for (Setting<?> setting : Settings.known()) {
-            // As a list, for YAML may have one.
+            // Bind as a list, because YAML may supply one.
             binder.bind(name(setting.name()), Bindable.listOf(String.class))
                     .ifBound(parts -> texts.put(setting.name(), String.join(",", parts)));
         }
@@ -45,8 +45,8 @@ final class MemberProperties {
         return ConfigurationPropertyName.of(PREFIX + "." + setting);
     }
 
-    /// Names that were mistyped. Variables are left out, for others set some that begin alike, such
-    /// as Kubernetes.
+    /// Returns the unknown property names. Environment variables are ignored, because other
+    /// software, such as Kubernetes, sets some with the same prefix.
     private static List<String> unknown(
             Environment environment, List<ConfigurationPropertyName> known) {
         ConfigurationPropertyName all = ConfigurationPropertyName.of(PREFIX);

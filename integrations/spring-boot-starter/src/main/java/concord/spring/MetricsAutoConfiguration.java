@@ -12,8 +12,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/// How long operations on a member in the application take, and how much it holds, in Micrometer.
-/// Servers have metrics of their own.
+/// Auto-configures Micrometer metrics for the latency and size of an embedded member. Remote
+/// servers expose their own metrics.
 @AutoConfiguration(
         after = MemberAutoConfiguration.class,
         afterName =
@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean({MeterRegistry.class, Concord.class})
 public class MetricsAutoConfiguration {
 
-    /// Made by Spring.
+    /// Called by Spring.
     public MetricsAutoConfiguration() {}
 
     @Bean

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.core.serializer.support.SerializationDelegate;
 
-/// A cache whose entries live below `cache/NAME/`, for all instances of an application. Keys are
-/// told apart by their text; values are serialized as Java does it.
+/// A cache shared by all application instances, stored under `cache/NAME/`. Keys are identified by
+/// their string form; values use Java serialization.
 final class StoreCache extends AbstractValueAdaptingCache {
 
     private final String name;
@@ -51,7 +51,7 @@ final class StoreCache extends AbstractValueAdaptingCache {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // a cache has what its caller has put there
+    @SuppressWarnings("unchecked") // the caller stored a T under this key
     public <T> @Nullable T get(Object key, Callable<T> loader) {
         ValueWrapper cached = get(key);
         if (cached != null) {

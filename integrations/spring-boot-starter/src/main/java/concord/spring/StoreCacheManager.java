@@ -9,14 +9,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
-/// Caches in the store, one for each name that is asked for.
+/// A cache manager that creates store-backed caches on demand.
 public final class StoreCacheManager implements CacheManager {
 
     private final Store store;
     private final Duration ttl;
     private final Map<String, Cache> caches = new ConcurrentHashMap<>();
 
-    /// @param ttl how long entries live
+    /// Creates a cache manager.
+    ///
+    /// @param ttl the TTL of cache entries
     public StoreCacheManager(Store store, Duration ttl) {
         this.store = store;
         this.ttl = ttl;

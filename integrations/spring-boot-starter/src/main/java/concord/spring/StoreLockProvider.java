@@ -15,12 +15,12 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/// The locks of ShedLock: a key with a time to live for each scheduled task, below `shedlock/`.
+/// A ShedLock provider that stores one key with a TTL per scheduled task, under `shedlock/`.
 public final class StoreLockProvider implements LockProvider {
 
     private final Store store;
 
-    /// Locks of all that use the store.
+    /// Creates a provider whose locks are shared by all users of the store.
     public StoreLockProvider(Store store) {
         this.store = store;
     }
@@ -53,8 +53,8 @@ public final class StoreLockProvider implements LockProvider {
             this.revision = revision;
         }
 
-        /// Frees it now or, when it is to be locked for longer, then. One that has ended by itself,
-        /// and may be another's, stays as it is.
+        /// Releases the lock now, or when its minimum hold time ends. An expired lock is left
+        /// alone, because it may have a new owner.
         @Override
         protected void doUnlock() {
             Condition own = Condition.modRevision(revision);

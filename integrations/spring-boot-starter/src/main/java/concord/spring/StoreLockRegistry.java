@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/// The locks of Spring Integration, shared by all that use the store.
+/// A Spring Integration lock registry whose locks are shared by all users of the store.
 public final class StoreLockRegistry implements LockRegistry<Lock> {
 
     private static final int FIRST_CLEARED = 1_000;
@@ -16,12 +16,14 @@ public final class StoreLockRegistry implements LockRegistry<Lock> {
     private final Store store;
     private final Duration ttl;
 
-    /// A key has one lock as long as anybody has that, so that a thread may lock it again.
+    /// One lock instance per key for as long as it is referenced, which reentrancy requires.
     private final Map<String, WeakReference<Lock>> locks = new HashMap<>();
 
     private int clearedAt = FIRST_CLEARED;
 
-    /// @param ttl how long a lock stays locked after its holder's process has died
+    /// Creates a registry.
+    ///
+    /// @param ttl how long a lock stays held after the holder's process dies
     public StoreLockRegistry(Store store, Duration ttl) {
         this.store = store;
         this.ttl = ttl;

@@ -26,7 +26,7 @@ final class Timers implements Observer, OperationObserver {
 
     @Override
     public void on(Event event) {
-        // operations tell enough
+        // only operations are timed
     }
 
     @Override

@@ -1,5 +1,5 @@
-/// Concord for Spring Boot: a store as a bean, and what Spring's own abstractions of health,
-/// metrics, locks and caches need to use it.
+/// Spring Boot auto-configuration: a `Store` bean, with adapters for health, metrics, locks and
+/// caching.
 @NullMarked
 package concord.spring;
 

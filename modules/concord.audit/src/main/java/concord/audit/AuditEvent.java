@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Something that becomes a line, or that the writer is asked to do when it comes to it. Made on
-/// callers' threads, so it copies and formats nothing.
+/// An item in the audit queue: an event to record or an instruction for the writer. It is created
+/// on the caller's thread, so it neither copies nor formats anything.
 abstract sealed class AuditEvent {
 
-    /// The one that was queued before it.
+    /// The link to the adjacent item in the queue.
     @Nullable AuditEvent next;
 
     /// An operation that has ended.
@@ -18,7 +18,7 @@ abstract sealed class AuditEvent {
         final OperationCall call;
         final OperationEnd end;
 
-        /// What the request is called by, empty where it is none.
+        /// The request id; empty outside a request.
         final String request;
 
         /// When it ended, in microseconds.
@@ -32,13 +32,13 @@ abstract sealed class AuditEvent {
         }
     }
 
-    /// Something that happened to the member or to the trail.
+    /// A lifecycle event of the member or the trail.
     static final class Told extends AuditEvent {
         final String operation;
         final String result;
         final long micros;
 
-        /// Names and values in turn; a value is a text or a number.
+        /// Alternating names and values; a value is a string or a number.
         final List<Object> metadata;
 
         Told(String operation, String result, long micros, Object... metadata) {
@@ -49,14 +49,14 @@ abstract sealed class AuditEvent {
         }
     }
 
-    /// Something to do when all that was queued before it is written.
+    /// An action to run once all earlier items have been written.
     static final class Mark extends AuditEvent {
 
-        /// What to do.
+        /// The action.
         enum Kind {
-            /// Nothing but to tell.
+            /// Only signal completion.
             FLUSH,
-            /// Begin another file.
+            /// Start a new file.
             ROTATE
         }
 

@@ -27,7 +27,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Writes down what a member is asked: sees operations, and gives them to the writer.
+/// Observes a member's operations and queues them for the audit writer.
 final class AuditObserver implements Observer, OperationObserver {
 
     private final boolean reads;
@@ -74,9 +74,9 @@ final class AuditObserver implements Observer, OperationObserver {
                 place.cutBytes());
     }
 
-    /// Opens the trail of a member that has these settings.
+    /// Opens the trail of the member with the given settings.
     ///
-    /// @throws ConcordException.OpenFailed when it cannot be written, with what to do
+    /// @throws ConcordException.OpenFailed if the trail is not writable
     static AuditObserver open(Settings settings, InstantSource clock, Disk disk) {
         Path directory = AuditProvider.directory(settings);
         try {
@@ -120,7 +120,7 @@ final class AuditObserver implements Observer, OperationObserver {
                 return channel;
             }
         } catch (OverlappingFileLockException e) {
-            // another member of this process has it
+            // another member in this process holds the lock
         }
         channel.close();
         throw new ConcordException.OpenFailed(
@@ -133,7 +133,7 @@ final class AuditObserver implements Observer, OperationObserver {
         System.Logger log = System.getLogger("concord.audit");
         switch (place.found()) {
             case NEW, WHOLE -> {
-                // as it should be
+                // nothing to report
             }
             case CUT ->
                     log.log(
@@ -183,7 +183,7 @@ final class AuditObserver implements Observer, OperationObserver {
         }
         takePlace();
         if (call.kind().nature() == Nature.READ) {
-            // A stream may be read for hours, or never be closed: it keeps no place meanwhile.
+            // A stream may stay open indefinitely, so it must not hold a slot.
             queue.free(1);
             return end -> {
                 queue.takeAnyway();
@@ -240,7 +240,7 @@ final class AuditObserver implements Observer, OperationObserver {
         if (queue.tryTakeBeyond()) {
             add(call, end, CurrentRequest.get().id());
         } else {
-            writer.drop(); // the read has ended: there is nobody who could wait
+            writer.drop(); // the read has ended, so no caller can wait
         }
     }
 
@@ -256,7 +256,7 @@ final class AuditObserver implements Observer, OperationObserver {
             case Event.RootTokenIgnored _ -> tell("token.root", ErrorCode.CONDITION_FAILED.name());
             case Event.RootTokenFailed _ -> tell("token.root", ErrorCode.INTERNAL.name());
             default -> {
-                // nobody has asked for it
+                // not audited
             }
         }
     }
@@ -266,7 +266,7 @@ final class AuditObserver implements Observer, OperationObserver {
         queue.add(new AuditEvent.Told(operation, result, now(), metadata));
     }
 
-    /// Writes all there is.
+    /// Flushes all queued lines and closes the trail.
     @Override
     public void close() {
         tell("audit.close", "ok");

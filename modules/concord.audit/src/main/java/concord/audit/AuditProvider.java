@@ -9,46 +9,46 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/// Brings what writes the audit trail.
+/// Provides the observer that writes the audit trail.
 public final class AuditProvider implements ObserverProvider {
 
-    /// What becomes of an operation that cannot be written down.
+    /// The policy for an operation that finds the audit queue full.
     enum WhenFull {
-        /// It waits for room, and is refused when there is none in time.
+        /// The operation waits for a slot and is rejected on timeout.
         WAIT,
-        /// It is carried out, and its line is dropped and counted.
+        /// The operation runs, and its line is dropped and counted.
         DROP
     }
 
-    /// `audit.enabled`: whether there is a trail.
+    /// `audit.enabled`: whether auditing is on.
     static final Setting<Boolean> ENABLED =
             Setting.flag(
                     "audit.enabled",
                     false,
                     "Whether the member records operations, their callers and their results.");
 
-    /// `audit.dir`: where it is.
+    /// `audit.dir`: the directory of the trail.
     static final Setting<Path> DIR =
             Setting.optionalPath(
                     "audit.dir",
                     "The directory of the audit trail, created if missing; defaults to 'audit' in"
                             + " data.dir.");
 
-    /// `audit.reads`: whether reads are in it.
+    /// `audit.reads`: whether reads are recorded.
     static final Setting<Boolean> READS =
             Setting.flag(
                     "audit.reads",
                     false,
                     "Whether reads are recorded too. Refused reads are always recorded.");
 
-    /// `audit.keys`: whether keys are in it.
+    /// `audit.keys`: whether keys are recorded in clear text.
     static final Setting<Boolean> KEYS =
             Setting.flag(
                     "audit.keys",
                     false,
                     "Whether keys are recorded in clear text in addition to their hashes.");
 
-    /// `audit.when-full`: what happens when it cannot keep up.
+    /// `audit.when-full`: the policy for a full queue.
     static final Setting<WhenFull> WHEN_FULL =
             Setting.choice(
                     "audit.when-full",
@@ -56,7 +56,7 @@ public final class AuditProvider implements ObserverProvider {
                     "What happens when the audit queue is full: the operation waits and is refused"
                             + " after a timeout, or its line is dropped and counted.");
 
-    /// `audit.queue-max-events`: how much may wait to be written.
+    /// `audit.queue-max-events`: the capacity of the queue.
     static final Setting<Integer> QUEUE_MAX =
             Setting.number(
                     "audit.queue-max-events",
@@ -65,7 +65,7 @@ public final class AuditProvider implements ObserverProvider {
                     10_000_000,
                     "The capacity of the audit queue in lines, including operations in progress.");
 
-    /// `audit.sync-interval`: how often it is forced to the disk.
+    /// `audit.sync-interval`: the interval between disk syncs.
     static final Setting<Duration> SYNC_INTERVAL =
             Setting.duration(
                     "audit.sync-interval",
@@ -75,7 +75,7 @@ public final class AuditProvider implements ObserverProvider {
                     "How long written lines may go without an fsync, and so be lost in a power"
                             + " failure; 0s syncs every batch.");
 
-    /// `audit.file-max-bytes`: how large a file becomes.
+    /// `audit.file-max-bytes`: the rotation size.
     static final Setting<Long> FILE_MAX_BYTES =
             Setting.size(
                     "audit.file-max-bytes",
@@ -84,7 +84,7 @@ public final class AuditProvider implements ObserverProvider {
                     4L << 30,
                     "The file size at which the audit trail is rotated.");
 
-    /// `audit.retention-days`: how long it is kept.
+    /// `audit.retention-days`: the retention period.
     static final Setting<Integer> RETENTION_DAYS =
             Setting.number(
                     "audit.retention-days",
@@ -105,7 +105,7 @@ public final class AuditProvider implements ObserverProvider {
                     FILE_MAX_BYTES,
                     RETENTION_DAYS);
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public AuditProvider() {}
 
     @Override
@@ -120,7 +120,7 @@ public final class AuditProvider implements ObserverProvider {
                 : _ -> {};
     }
 
-    /// Where the trail of a member with these settings is.
+    /// Returns the effective directory of the trail.
     static Path directory(Settings settings) {
         Path chosen = settings.get(DIR);
         Path directory =

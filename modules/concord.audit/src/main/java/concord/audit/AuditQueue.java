@@ -8,18 +8,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What waits to be written: any number of callers add to it, one writer takes all of it.
+/// A bounded multi-producer, single-consumer queue of audit events.
 ///
-/// It is bounded by *places*. Whoever must not lose a line takes a place before his operation and
-/// gives it with the line, so that there is always room for the line of what was carried out; the
-/// writer frees the places of what is in a file. To add costs a compare-and-set and wakes the
-/// writer only where it sleeps for long.
+/// A caller that must not lose its line reserves a slot before running its operation, so a
+/// completed operation can always be queued. The writer frees slots once their lines are in a file.
+/// Adding costs one compare-and-set, and wakes the writer only if it is idle.
 final class AuditQueue {
 
     private final int places;
     private final AtomicInteger taken = new AtomicInteger();
 
-    /// The newest, before it those that were queued before.
+    /// The top of a stack linked from newest to oldest.
     private final AtomicReference<@Nullable AuditEvent> newest = new AtomicReference<>();
 
     private final AtomicInteger waiters = new AtomicInteger();
@@ -32,12 +31,12 @@ final class AuditQueue {
         this.places = places;
     }
 
-    /// Takes a place if there is one.
+    /// Reserves a slot if one is free.
     boolean tryTake() {
         return tryTake(places);
     }
 
-    /// Takes a place, also beyond the bound, up to twice as many: for what must neither wait nor be
+    /// Reserves a slot from twice the normal capacity, for events that should neither wait nor be
     /// lost.
     boolean tryTakeBeyond() {
         return tryTake((int) Math.min(2L * places, Integer.MAX_VALUE));
@@ -54,10 +53,10 @@ final class AuditQueue {
         return false;
     }
 
-    /// Takes a place, and waits for one.
+    /// Waits to reserve a slot.
     ///
-    /// @param inVain whether it need not wait any longer
-    /// @return whether it has one
+    /// @param inVain reports that further waiting is pointless
+    /// @return whether a slot was reserved
     boolean take(long nanos, BooleanSupplier inVain) throws InterruptedException {
         if (tryTake()) {
             return true;
@@ -66,7 +65,7 @@ final class AuditQueue {
         lock.lockInterruptibly();
         try {
             waiters.incrementAndGet();
-            // Whoever frees a place after this sees that somebody waits.
+            // From here on, a thread that frees a slot sees the waiter.
             while (!tryTake()) {
                 if (left <= 0 || inVain.getAsBoolean()) {
                     return false;
@@ -81,12 +80,12 @@ final class AuditQueue {
         }
     }
 
-    /// Takes a place even where there is none. For what is rare, or has waited for one before.
+    /// Reserves a slot regardless of capacity, for rare events and those that have already waited.
     void takeAnyway() {
         taken.incrementAndGet();
     }
 
-    /// Frees places.
+    /// Frees slots.
     void free(int count) {
         taken.addAndGet(-count);
         if (waiters.get() > 0) {
@@ -94,7 +93,7 @@ final class AuditQueue {
         }
     }
 
-    /// Lets all who wait look again.
+    /// Wakes all waiting producers.
     void signal() {
         lock.lock();
         try {
@@ -104,12 +103,12 @@ final class AuditQueue {
         }
     }
 
-    /// How many places are taken.
+    /// Returns the number of reserved slots.
     int taken() {
         return taken.get();
     }
 
-    /// Adds something that has a place.
+    /// Adds an event for which a slot is reserved.
     void add(AuditEvent event) {
         AuditEvent before;
         do {
@@ -121,7 +120,7 @@ final class AuditQueue {
         }
     }
 
-    /// Ends the writer's sleep.
+    /// Wakes the writer.
     void wake() {
         Thread sleeping = sleeper;
         if (sleeping != null) {
@@ -129,9 +128,9 @@ final class AuditQueue {
         }
     }
 
-    /// Takes all that there is.
+    /// Removes all events.
     ///
-    /// @return the oldest, with the others behind it; null when there is nothing
+    /// @return a list linked from oldest to newest, or null if the queue was empty
     @Nullable AuditEvent drain() {
         AuditEvent event = newest.getAndSet(null);
         AuditEvent oldest = null;
@@ -144,7 +143,7 @@ final class AuditQueue {
         return oldest;
     }
 
-    /// Sleeps until something is added, or this time is over. For the writer.
+    /// Parks the writer until an event is added or the timeout elapses.
     void await(long nanos) {
         sleeper = Thread.currentThread();
         try {

@@ -17,24 +17,23 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The one thread that writes the trail: it makes lines of what is queued, appends them in batches,
-/// and forces them to the disk.
+/// The single thread that formats queued events, appends them in batches and syncs them to disk.
 ///
-/// When the disk does not take a batch it tries again, every second, with the same bytes at the
-/// same place. Until then nothing is freed, and [#failure()] tells why.
+/// A failed write is retried every second, with the same bytes at the same offset. Until it
+/// succeeds, no slots are freed and [#failure()] gives the reason.
 final class AuditWriter implements Runnable {
 
     private static final int BATCH_BYTES = 1 << 18;
 
-    /// How long a batch gathers: so a busy member wakes the writer seldom, and a quiet one loses
-    /// little when it is killed.
+    /// The batching delay: long enough to limit wake-ups on a busy member, short enough that a
+    /// killed member loses little.
     private static final long GATHER_NANOS = 2_000_000;
 
     private static final long IDLE_NANOS = 60_000_000_000L;
     private static final long RETRY_NANOS = 1_000_000_000L;
 
-    /// How long the writer tries to go on once it is to end. A server that is stopped has less than
-    /// five seconds for all, and the lines that are lost have still to be told.
+    /// How long the writer retries during shutdown. A server has less than five seconds to stop,
+    /// and lost lines must still be logged.
     private static final Duration CLOSE_LIMIT = Duration.ofMillis(2500);
 
     private final System.Logger log = System.getLogger("concord.audit");
@@ -57,10 +56,10 @@ final class AuditWriter implements Runnable {
     private long droppedTold;
     private long syncedAt = System.nanoTime();
 
-    /// Lines that were made and are not yet in the file.
+    /// The number of lines formatted but not yet written.
     private int pending;
 
-    /// The places that go back when they are.
+    /// The number of slots to free once they are written.
     private int pendingPlaces;
 
     AuditWriter(
@@ -83,37 +82,37 @@ final class AuditWriter implements Runnable {
         thread.start();
     }
 
-    /// Lines in files since the start.
+    /// Returns the number of lines written since startup.
     long written() {
         return written.get();
     }
 
-    /// Lines that are lost.
+    /// Returns the number of lines lost.
     long dropped() {
         return dropped.sum();
     }
 
-    /// How often the disk has not done what it was asked.
+    /// Returns the number of I/O failures.
     long failures() {
         return failures.get();
     }
 
-    /// Why nothing can be written now; null while it can.
+    /// Returns why writing currently fails, or null if it works.
     @Nullable String failure() {
         return failure;
     }
 
-    /// Whether it writes no more.
+    /// Returns whether the writer has terminated.
     boolean isEnded() {
         return ended;
     }
 
-    /// There was no room for a line.
+    /// Counts a line dropped because the queue was full.
     void drop() {
         dropped.increment();
     }
 
-    /// A moment in microseconds.
+    /// Converts an instant to epoch microseconds.
     static long micros(Instant instant) {
         return instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
     }
@@ -140,7 +139,8 @@ final class AuditWriter implements Runnable {
         }
     }
 
-    /// Goes on in a file of today, where what was deleted since the last stop is written down.
+    /// Rotates to today's file if needed, then applies retention so that deletions are recorded
+    /// there.
     private void begin() {
         long now = now();
         if (!journal.isOver(now, 0) || rotate(now)) {
@@ -162,7 +162,7 @@ final class AuditWriter implements Runnable {
         tellOfDropped();
         while (event != null) {
             AuditEvent after = event.next;
-            event.next = null; // or what is old keeps what is new from the garbage collector
+            event.next = null; // or a tenured event would keep younger ones from being collected
             take(event);
             event = after;
         }
@@ -173,7 +173,7 @@ final class AuditWriter implements Runnable {
         return true;
     }
 
-    /// There is nothing to write.
+    /// Syncs or sleeps while the queue is empty.
     private void rest() {
         if (journal.isDirty()) {
             long left = syncNanos - (System.nanoTime() - syncedAt);
@@ -234,7 +234,7 @@ final class AuditWriter implements Runnable {
         }
     }
 
-    /// Begins another file where the next line does not belong into this one.
+    /// Rotates if the next line belongs in a new file.
     private void makeRoom(long micros) {
         if (journal.isOver(micros, lines.text().length())) {
             flush();
@@ -248,7 +248,7 @@ final class AuditWriter implements Runnable {
         return persist(() -> journal.rotate(micros), "start a new file of the audit trail");
     }
 
-    /// Deletes what is too old. What cannot be deleted now is tried again with the next file.
+    /// Deletes expired files. Failures are retried at the next rotation.
     private void retain() {
         LocalDate oldest = Journal.today(clock).minusDays(retentionDays);
         try {
@@ -276,7 +276,7 @@ final class AuditWriter implements Runnable {
         }
     }
 
-    /// Appends the lines that were made, and frees their places.
+    /// Appends the formatted lines and frees their slots.
     private void flush() {
         if (pending > 0) {
             AuditAnchor last = lines.last();
@@ -305,7 +305,7 @@ final class AuditWriter implements Runnable {
         void take() throws IOException;
     }
 
-    /// Does something with the disk until it succeeds, or there is no time left to wait for that.
+    /// Retries an I/O action until it succeeds or the shutdown deadline passes.
     private boolean persist(Step step, String what) {
         while (true) {
             try {
@@ -321,7 +321,7 @@ final class AuditWriter implements Runnable {
                 }
                 failure = "cannot " + what + ": " + e.getMessage();
                 failures.incrementAndGet();
-                queue.signal(); // who waits for room need not wait any longer
+                queue.signal(); // lets waiting producers fail fast
                 if (closing && System.nanoTime() - closeBy >= 0) {
                     return false;
                 }
@@ -330,7 +330,7 @@ final class AuditWriter implements Runnable {
         }
     }
 
-    /// Whoever waits for the writer waits in vain.
+    /// Fails pending marks and counts unwritten lines as lost.
     private void giveUp() {
         int lost = pending;
         for (AuditEvent event = queue.drain(); event != null; event = event.next) {
@@ -356,7 +356,7 @@ final class AuditWriter implements Runnable {
         }
     }
 
-    /// Writes all that is queued and ends.
+    /// Writes all queued events and stops the thread.
     void close() {
         closeBy = System.nanoTime() + CLOSE_LIMIT.toNanos();
         closing = true;

@@ -6,7 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// The lines of a file from the last one that has an end to the first.
+/// Reads a file's lines in reverse, starting with the last complete one.
 final class BackwardLines implements LineSource {
 
     private static final int BLOCK = 1 << 16;
@@ -14,16 +14,16 @@ final class BackwardLines implements LineSource {
     private final FileChannel file;
     private final byte[] bytes = new byte[LINE_MAX_BYTES + 2 * BLOCK];
 
-    /// Where in the file the array begins.
+    /// The file offset of the start of the buffer.
     private long position;
 
-    /// What was not looked at ends here, behind a line end.
+    /// The end of the unconsumed bytes, just after a line terminator.
     private int end;
 
     private int from;
     private int to;
 
-    /// @param size where to begin: what was appended since is not looked at
+    /// @param size the offset to start from; later appends are ignored
     BackwardLines(Path path, long size) throws IOException {
         this.file = FileChannel.open(path, StandardOpenOption.READ);
         this.position = size;
@@ -69,9 +69,9 @@ final class BackwardLines implements LineSource {
         return true;
     }
 
-    /// Reads a block more, before what there is.
+    /// Prepends the preceding block to the buffer.
     ///
-    /// @return how many bytes it has
+    /// @return the number of bytes read
     private int fill() throws IOException {
         int count = (int) Math.min(BLOCK, position);
         System.arraycopy(bytes, 0, bytes, count, end);

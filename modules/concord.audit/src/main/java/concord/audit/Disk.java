@@ -6,20 +6,20 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
-/// What files are written with. A test brings one that fails.
+/// Abstracts file writes so that tests can inject failures.
 interface Disk {
 
-    /// The real one.
+    /// The real file system.
     Disk REAL = (path, options) -> new ChannelFile(FileChannel.open(path, options));
 
     /// Opens a file.
     File open(Path path, OpenOption... options) throws IOException;
 
-    /// A file that is written to.
+    /// A writable file.
     interface File extends AutoCloseable {
 
-        /// Writes all that remains, from a position on. What a failed call has written may be
-        /// written over by another one.
+        /// Writes all remaining bytes at a position. A retry may overwrite the partial output of a
+        /// failed call.
         void write(ByteBuffer bytes, long position) throws IOException;
 
         /// Forces it to the disk.

@@ -6,16 +6,16 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// What queries look at in a line; empty where the line has no such member.
+/// The fields of a line that queries filter on. A missing field is an empty string.
 ///
-/// @param user empty too where there was no token
+/// @param user also empty if the caller had no token
 record Fields(String timestamp, String operation, String result, String user) {
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    /// The members of a line.
+    /// Extracts the fields of a line.
     ///
-    /// @return null when the line is not one object of JSON
+    /// @return null if the line is not a single JSON object
     static @Nullable Fields parse(byte[] bytes, int from, int to) {
         String timestamp = "";
         String operation = "";
@@ -40,7 +40,7 @@ record Fields(String timestamp, String operation, String result, String user) {
                         case "result" -> result = parser.getText();
                         case "user" -> user = parser.getText();
                         default -> {
-                            // nobody asks for it
+                            // not used by queries
                         }
                     }
                 }

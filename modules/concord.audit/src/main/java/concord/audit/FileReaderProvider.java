@@ -7,10 +7,10 @@ import concord.core.spi.AuditReaderProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Brings what reads a trail from its files.
+/// Provides offline access to the files of an audit trail.
 public final class FileReaderProvider implements AuditReaderProvider {
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public FileReaderProvider() {}
 
     @Override

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A trail as its files tell it.
+/// Reads an audit trail from its files.
 ///
-/// @param directory where they are
+/// @param directory the directory of the files
 record FileTrail(Path directory) implements AuditTrail {
 
     @Override
@@ -75,7 +75,7 @@ record FileTrail(Path directory) implements AuditTrail {
         try {
             return Files.size(file.in(directory));
         } catch (IOException e) {
-            return 0; // it has become too old meanwhile
+            return 0; // deleted by retention in the meantime
         }
     }
 
@@ -91,7 +91,7 @@ record FileTrail(Path directory) implements AuditTrail {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             Fields line = Fields.parse(bytes, 0, bytes.length);
             if (line == null) {
-                return; // the query has looked at it before
+                return; // already validated by the query
             }
             lines++;
             operations.merge(line.operation(), 1L, Long::sum);

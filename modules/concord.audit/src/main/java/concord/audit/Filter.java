@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// Which lines a query asks for. Timestamps all have the same form, so they are compared as texts.
+/// Matches lines against a query. Timestamps have a fixed format, so they are compared as strings.
 final class Filter {
 
     private static final DateTimeFormatter TIMESTAMP =
@@ -24,13 +24,13 @@ final class Filter {
         this.to = query.to().map(Filter::timestamp);
     }
 
-    /// The first timestamp that a line can have from there on.
+    /// Formats an instant, rounded up to the microsecond precision of lines.
     private static String timestamp(Instant moment) {
         Instant micros = moment.truncatedTo(ChronoUnit.MICROS);
         return TIMESTAMP.format(micros.equals(moment) ? micros : micros.plus(1, ChronoUnit.MICROS));
     }
 
-    /// Whether a file can have such lines: none in it is of a later day than the file.
+    /// Returns whether a file may contain matches. No line is dated later than its file.
     boolean mayBeIn(TrailFile file) {
         return query.from()
                 .map(moment -> moment.atZone(ZoneOffset.UTC).toLocalDate())

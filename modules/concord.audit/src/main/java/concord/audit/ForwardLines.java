@@ -5,16 +5,16 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The lines of a file from the first to the last.
+/// Reads a file's lines from first to last.
 final class ForwardLines implements LineSource {
 
     private final InputStream file;
     private final byte[] bytes = new byte[2 * LINE_MAX_BYTES];
 
-    /// What was read and not looked at begins here.
+    /// The start of the unconsumed bytes.
     private int unread;
 
-    /// What was read ends here.
+    /// The end of the buffered bytes.
     private int end;
 
     private int from;
@@ -57,12 +57,13 @@ final class ForwardLines implements LineSource {
         }
     }
 
-    /// Where the line begins in the file; after the last one, where that has ended.
+    /// Returns the file offset of the current line or, at the end, the offset just after the last
+    /// line.
     long offset() {
         return offset;
     }
 
-    /// After the last line: how many bytes stand behind it.
+    /// Returns the number of bytes after the last complete line, once the end is reached.
     int unfinishedBytes() {
         return end - from;
     }

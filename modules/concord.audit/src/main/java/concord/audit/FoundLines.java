@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The lines that a query finds, file by file. It holds one file open and a part of it in memory,
-/// however large the trail is.
+/// Iterates over the lines that match a query, with one open file and a bounded buffer.
 final class FoundLines extends Spliterators.AbstractSpliterator<String> {
 
     private final Path directory;
@@ -27,7 +26,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
     private @Nullable LineSource lines;
     private long left;
 
-    /// @param filter which lines; null for all, whatever they are
+    /// @param filter the filter, or null for all lines including malformed ones
     private FoundLines(
             Path directory,
             List<TrailFile> files,
@@ -42,7 +41,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
         this.filter = filter;
     }
 
-    /// What a query finds.
+    /// Streams the matching lines.
     static Stream<String> of(Path directory, List<TrailFile> files, AuditQuery query) {
         Filter filter = new Filter(query);
         List<TrailFile> asked = files.stream().filter(filter::mayBeIn).toList();
@@ -55,7 +54,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
                         filter));
     }
 
-    /// All there is, as it is.
+    /// Streams all lines verbatim.
     static Stream<String> of(Path directory, List<TrailFile> files) {
         return stream(new FoundLines(directory, files, false, Long.MAX_VALUE, null));
     }
@@ -85,7 +84,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
         }
     }
 
-    /// Goes to the next line, in this file or another.
+    /// Advances to the next line, opening the next file if needed.
     private boolean advance() throws IOException {
         while (true) {
             LineSource at = lines;
@@ -107,7 +106,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
         try {
             return newestFirst ? new BackwardLines(path, Files.size(path)) : new ForwardLines(path);
         } catch (NoSuchFileException e) {
-            return null; // it has become too old meanwhile
+            return null; // deleted by retention in the meantime
         }
     }
 

@@ -12,19 +12,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What the trail remembers beside its files, so that a missing beginning or end shows: the file
-/// `audit.head`, one object of JSON.
+/// The file `audit.head`: a JSON object that records both ends of the trail, so that truncation at
+/// either end is detected.
 ///
-/// It is written over in place, in one block of the disk, after the lines that it tells of were
-/// forced to the disk. So it may be behind the files, where a crash was, and never before them.
+/// It fits one disk sector and is overwritten in place after the lines that it refers to are
+/// synced. After a crash it may therefore lag the files, but it is never ahead of them.
 ///
-/// @param base the last line that retention has deleted
-/// @param last the newest line that is known to be on the disk
+/// @param base the last line deleted by retention
+/// @param last the newest line known to be durable
 record Head(AuditAnchor base, AuditAnchor last) {
 
     static final String NAME = "audit.head";
 
-    /// Padded with spaces: a block of a disk is written whole or not at all.
+    /// The file is padded with spaces to one sector, which is written atomically.
     private static final int BYTES = 512;
 
     private static final int READS_MAX = 100;
@@ -34,15 +34,15 @@ record Head(AuditAnchor base, AuditAnchor last) {
                     "\\{\"base_sequence\":(\\d{1,18}),\"base_hash\":\"([0-9a-f]{64})\","
                             + "\"sequence\":(\\d{1,18}),\"hash\":\"([0-9a-f]{64})\"} *\\n");
 
-    /// Of a trail without lines.
+    /// The head of an empty trail.
     static final Head GENESIS = new Head(AuditAnchor.GENESIS, AuditAnchor.GENESIS);
 
-    /// The head of a directory; empty when it is missing or is none.
+    /// Reads the head in a directory; empty if it is missing or malformed.
     static Optional<Head> read(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         String text;
         try {
-            // A member may be writing it: what is read twice alike was not read half.
+            // A member may be writing the file. Two identical reads rule out a torn read.
             String before = Files.readString(file, StandardCharsets.ISO_8859_1);
             text = Files.readString(file, StandardCharsets.ISO_8859_1);
             for (int i = 0; i < READS_MAX && !text.equals(before); i++) {
@@ -81,7 +81,7 @@ record Head(AuditAnchor base, AuditAnchor last) {
         return ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /// Where it is written.
+    /// The head file, open for writing.
     static final class Place implements AutoCloseable {
         private final Disk.File file;
 
@@ -97,7 +97,7 @@ record Head(AuditAnchor base, AuditAnchor last) {
             file.write(head.bytes(), 0);
         }
 
-        /// What was written is on the disk after this.
+        /// Syncs the file to disk.
         void force() throws IOException {
             file.force();
         }

@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The files that are appended to, one after the other, and the head beside them. For one thread.
+/// Appends to the trail's files and maintains the head. Not thread-safe.
 ///
-/// What was appended is in the memory of the operating system; [#sync()] forces it to the disk and
-/// notes in the head that it is there. Whatever fails can be tried again.
+/// Appended lines stay in the page cache until [#sync()] makes them durable and records that in the
+/// head. Every failed operation can be retried.
 final class Journal implements AutoCloseable {
 
     private final Path directory;
@@ -31,9 +31,9 @@ final class Journal implements AutoCloseable {
     private AuditAnchor synced;
     private AuditAnchor appended;
 
-    /// Opens the files where they end.
+    /// Opens the trail for appending.
     ///
-    /// @param today the day that a new file is of, unless there is a newer one
+    /// @param today the date for a new file, unless a later file exists
     Journal(Path directory, Disk disk, long fileMaxBytes, TailRepair.Place place, LocalDate today)
             throws IOException {
         this.directory = directory;
@@ -85,10 +85,10 @@ final class Journal implements AutoCloseable {
         }
     }
 
-    /// Whether a line of this moment belongs into another file: it is of a later day, or the file
-    /// is full.
+    /// Returns whether a line with this timestamp needs a new file, because the day has changed or
+    /// the file is full.
     ///
-    /// @param pendingBytes what is yet to be appended to this one
+    /// @param pendingBytes the bytes still to be appended to the current file
     boolean isOver(long micros, long pendingBytes) {
         return size + pendingBytes >= fileMaxBytes || day(micros).isAfter(name.day());
     }
@@ -106,12 +106,12 @@ final class Journal implements AutoCloseable {
         appended = last;
     }
 
-    /// Whether something was appended and not forced to the disk.
+    /// Returns whether there are unsynced lines.
     boolean isDirty() {
         return appended.sequence() != synced.sequence();
     }
 
-    /// Forces what was appended to the disk.
+    /// Syncs the appended lines to disk.
     void sync() throws IOException {
         file.force();
         synced = appended;
@@ -122,9 +122,9 @@ final class Journal implements AutoCloseable {
         headPlace.write(new Head(base, synced));
     }
 
-    /// Ends the file and begins the next one.
+    /// Closes the current file and starts the next.
     ///
-    /// @param micros the moment of the line that comes first in it
+    /// @param micros the timestamp of the new file's first line
     void rotate(long micros) throws IOException {
         sync();
         TrailFile before = name;
@@ -144,9 +144,9 @@ final class Journal implements AutoCloseable {
         forceDirectory();
     }
 
-    /// Deletes the files of days before one, and remembers where the rest begins.
+    /// Deletes the files dated before `oldest` and records the new base.
     ///
-    /// @return the names of those that were deleted
+    /// @return the deleted files
     List<TrailFile> deleteBefore(LocalDate oldest) throws IOException {
         List<TrailFile> old = new ArrayList<>();
         for (TrailFile candidate : TrailFile.list(directory)) {

@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/// What makes a line one of a chain.
+/// The hash chain fields of a line.
 ///
-/// @param sequence its number
-/// @param prev the hash that it says the line before has
-/// @param hash the hash that it says it has
-/// @param holds whether it has
+/// @param sequence its sequence number
+/// @param prev the recorded hash of the previous line
+/// @param hash its own recorded hash
+/// @param holds whether `hash` matches the content
 record Line(long sequence, String prev, String hash, boolean holds) {
 
     private static final byte[] SEQUENCE = ascii(",\"sequence\":");
@@ -29,7 +29,7 @@ record Line(long sequence, String prev, String hash, boolean holds) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// The line of these bytes, which have no line end; empty when they are none.
+    /// Parses a line without its terminator; empty if it is malformed.
     static Optional<Line> parse(byte[] bytes, int from, int to, MessageDigest sha256) {
         int prevAt = to - CHAIN;
         int hashAt = prevAt + PREV.length + DIGITS;
@@ -63,8 +63,8 @@ record Line(long sequence, String prev, String hash, boolean holds) {
         return Arrays.equals(bytes, from, from + what.length, what, 0, what.length);
     }
 
-    /// The number of the line, which stands before anything that a caller can choose; -1 when there
-    /// is none.
+    /// Returns the sequence number, or -1 if it is missing. It precedes all caller-controlled
+    /// content.
     private static long sequence(byte[] bytes, int from, int to) {
         int at = from;
         while (at + SEQUENCE.length < to && !isAt(bytes, at, SEQUENCE)) {
@@ -85,17 +85,17 @@ record Line(long sequence, String prev, String hash, boolean holds) {
         return b >= '0' && b <= '9';
     }
 
-    /// The point of the chain that it is.
+    /// Returns the anchor of this line.
     AuditAnchor anchor() {
         return new AuditAnchor(sequence, hash);
     }
 
-    /// The point of the chain that it says it comes after.
+    /// Returns the anchor that this line records for its predecessor.
     AuditAnchor predecessor() {
         return new AuditAnchor(sequence - 1, prev);
     }
 
-    /// Whether it comes next.
+    /// Returns whether this line directly follows the given anchor.
     boolean follows(AuditAnchor before) {
         return sequence == before.sequence() + 1 && prev.equals(before.hash());
     }

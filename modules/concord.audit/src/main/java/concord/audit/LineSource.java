@@ -3,27 +3,26 @@ package concord.audit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/// The lines of a file, one after the other, each in a part of an array that stays small however
-/// large the file is.
+/// A cursor over a file's lines, which exposes each as a slice of a bounded buffer.
 interface LineSource extends AutoCloseable {
 
-    /// No line of a trail is longer: it has less than ten texts, and [Text#string] cuts each of
-    /// them at 1024 bytes, which are six times as many when all are escaped.
+    /// An upper bound on line length. A line has fewer than ten strings, which [Text#string]
+    /// truncates to 1024 bytes, and escaping expands each at most sixfold.
     int LINE_MAX_BYTES = 1 << 16;
 
-    /// Goes to the next line that has an end.
+    /// Advances to the next complete line.
     ///
-    /// @return whether there is one
-    /// @throws TooLong when it is longer than any line of a trail
+    /// @return false if there is none
+    /// @throws TooLong if it exceeds the maximum length
     boolean next() throws IOException;
 
-    /// What the line is in, until the next call of [#next()].
+    /// Returns the buffer, which is valid until the next call of [#next()].
     byte[] array();
 
-    /// Where the line begins in the array.
+    /// Returns the start offset of the line in the buffer.
     int from();
 
-    /// Where the line ends in the array, without its line end.
+    /// Returns the end offset of the line in the buffer, excluding the terminator.
     int to();
 
     /// The line as text.
@@ -34,7 +33,7 @@ interface LineSource extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /// A line that is none of a trail.
+    /// Thrown for a line that is too long to be valid.
     final class TooLong extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -20,12 +20,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/// Makes lines of events, and a chain of lines.
+/// Formats events as hash-chained JSON lines.
 ///
-/// A line is an object of JSON. Its last member is `hash`, the SHA-256 of all bytes of the line
-/// before `,"hash":"`; the member before is `prev`, the hash of the line before. So a line that is
-/// changed has another hash, and one that is removed, inserted or moved leaves a `prev` behind that
-/// is not the hash of what is now before it.
+/// The last field of a line is `hash`, the SHA-256 of all its bytes before `,"hash":"`. The field
+/// before that is `prev`, the hash of the previous line. Editing a line invalidates its `hash`;
+/// removing, inserting or moving one invalidates a `prev`.
 final class LineWriter {
 
     private static final long MICROS = 1_000_000;
@@ -45,8 +44,8 @@ final class LineWriter {
     private String secondText = "";
 
     /// @param node the member's name
-    /// @param keys whether keys are written as they are
-    /// @param last the line that the next one follows
+    /// @param keys whether keys are written in clear text
+    /// @param last the anchor to continue from
     LineWriter(String node, boolean keys, AuditAnchor last) {
         this.node = node;
         this.keys = keys;
@@ -76,7 +75,7 @@ final class LineWriter {
         return new AuditAnchor(sequence, HexFormat.of().formatHex(previous));
     }
 
-    /// An operation.
+    /// Appends the line for an operation.
     void asked(AuditEvent.Asked event) {
         OperationCall call = event.call;
         OperationEnd end = event.end;
@@ -112,7 +111,7 @@ final class LineWriter {
         end(start);
     }
 
-    /// Something that happened.
+    /// Appends the line for a lifecycle event.
     void told(AuditEvent.Told event) {
         int start = begin(event.micros, event.operation);
         result(event.result, Optional.empty());
@@ -151,7 +150,7 @@ final class LineWriter {
         text.raw(secondText).raw(".").digits((int) Math.floorMod(micros, MICROS), 6).raw("Z");
     }
 
-    /// A UUID of version 7: by time, then at random (RFC 9562, §5.7).
+    /// Appends a time-ordered UUID of version 7 (RFC 9562, §5.7).
     private void eventId(long micros) {
         long high = ((micros / 1_000) << 16) | 0x7000 | random.nextInt(1 << 12);
         long low = (random.nextLong() >>> 2) | (1L << 63);

@@ -13,23 +13,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// The trail of a member that runs: whoever reads it sees what had happened when he asked.
+/// The trail of a running member. Reads flush the queue first, so they include all earlier
+/// operations.
 ///
-/// @param files what is read
-/// @param queue what is not yet in them
-/// @param writer what brings it there
+/// @param files the files to read
+/// @param queue the events not yet written
+/// @param writer the writer of those events
 record LiveTrail(FileTrail files, AuditQueue queue, AuditWriter writer) implements AuditTrail {
 
     private static final long FLUSH_LIMIT_MILLIS = 1_000;
     private static final long ROTATE_LIMIT_MILLIS = 5_000;
 
-    /// Waits until all that is queued is in a file; but not for a disk that does not take it.
+    /// Waits for queued events to be written, unless the disk is failing.
     private FileTrail flushed() {
         if (writer.failure() == null) {
             try {
                 carryOut(AuditEvent.Mark.Kind.FLUSH, FLUSH_LIMIT_MILLIS);
             } catch (ConcordException.Unavailable e) {
-                return files; // what is there can be read all the same
+                return files; // the lines written so far are still readable
             }
         }
         return files;

@@ -10,45 +10,42 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 
-/// Where a trail goes on when a member is opened. Cuts what a crash can leave at its end, and
-/// nothing else.
+/// Finds where a trail resumes at startup, and truncates only damage that a crash can explain.
 ///
-/// A killed process leaves a line without its end. A loss of power may also damage lines that were
-/// not yet forced to the disk; those are behind the line that the head knows of. What is wrong
-/// before that line no crash has done: it stays as it is, the next line follows what the head
-/// knows, in a file of its own, and the break shows for ever.
+/// A killed process can leave a partial line. A power failure can also corrupt unsynced lines,
+/// which come after the line recorded in the head. Earlier damage cannot result from a crash, so it
+/// is preserved: the chain continues from the head in a new file, and the break stays detectable.
 ///
-/// No crash takes the head away either, for it is on the disk before the first line: where there
-/// are lines and no head, some may be missing at the end. The next line follows the last one that
-/// is there, in a file of its own, and what is there is all that can be checked from then on.
+/// A crash cannot remove the head either, because it is synced before the first line. If there are
+/// lines but no head, the trail may have been truncated. The chain then continues from the last
+/// existing line in a new file, and only the existing lines can be verified.
 final class TailRepair {
 
-    /// How a trail was found.
+    /// The state of a trail at startup.
     enum Found {
-        /// There was none.
+        /// No trail existed.
         NEW,
-        /// It ended where it should.
+        /// The trail was intact.
         WHOLE,
-        /// Its end was cut, as after a crash.
+        /// A torn tail was truncated.
         CUT,
-        /// Its end is not the one that the head knows of, or there is no head, and no crash has
-        /// done that.
+        /// The tail contradicts the head, or the head is missing, which no crash explains.
         BROKEN
     }
 
-    /// The file to go on with.
+    /// The file to append to.
     ///
-    /// @param size where it ends
+    /// @param size its valid length
     record End(TrailFile file, long size) {}
 
-    /// Where a trail goes on.
+    /// The point at which a trail resumes.
     ///
-    /// @param base the last line that retention has deleted
-    /// @param last the line that the next one follows
-    /// @param end the file to go on with; empty for a new one
+    /// @param base the last line deleted by retention
+    /// @param last the anchor to continue from
+    /// @param end the file to append to; empty if a new file is needed
     /// @param newest the newest file
-    /// @param found how it was found
-    /// @param cutBytes how many bytes were cut
+    /// @param found the state of the trail
+    /// @param cutBytes the number of bytes truncated
     record Place(
             AuditAnchor base,
             AuditAnchor last,
@@ -66,12 +63,12 @@ final class TailRepair {
         this.head = head;
     }
 
-    /// Finds the place, and cuts.
+    /// Finds the resume point and truncates a torn tail.
     static Place settle(Path directory) throws IOException {
         return new TailRepair(directory, Head.read(directory)).settle(TrailFile.list(directory));
     }
 
-    /// The last line of these files, the oldest of which comes first.
+    /// Returns the anchor of the last line in the given files, which are ordered oldest first.
     static Optional<AuditAnchor> last(Path directory, List<TrailFile> files) throws IOException {
         MessageDigest sha256 = LineWriter.sha256();
         for (TrailFile file : files.reversed()) {
@@ -123,12 +120,13 @@ final class TailRepair {
         return new Place(base, last, Optional.empty(), Optional.of(newest), Found.BROKEN, 0);
     }
 
-    /// Whether a crash came between the first file of a trail and its head: there is no line then.
+    /// Returns whether a crash occurred between creating the first file and the head, before any
+    /// line.
     private static boolean isUnbegun(List<TrailFile> files, long size) {
         return files.size() == 1 && size == 0;
     }
 
-    /// What the first line of all follows, as it says itself.
+    /// Returns the predecessor that the oldest line records.
     private AuditAnchor before(List<TrailFile> files) throws IOException {
         for (TrailFile file : files) {
             try (ForwardLines lines = new ForwardLines(file.in(directory))) {
@@ -145,12 +143,12 @@ final class TailRepair {
         return AuditAnchor.GENESIS;
     }
 
-    /// A file that was read until it does not go on.
+    /// The result of scanning a file up to the first break.
     ///
-    /// @param last the last line that follows the one before
-    /// @param end where that ends
-    /// @param isBroken whether a whole line comes then, which does not follow
-    /// @param isAgainstHead whether a line is another than the one that the head knows of
+    /// @param last the last valid line
+    /// @param end its end offset
+    /// @param isBroken whether a complete but invalid line follows
+    /// @param isAgainstHead whether a line contradicts the head
     private record Scan(AuditAnchor last, long end, boolean isBroken, boolean isAgainstHead) {}
 
     private Scan scan(Path path, Optional<AuditAnchor> before) throws IOException {
@@ -170,7 +168,7 @@ final class TailRepair {
                     return new Scan(last, lines.offset(), false, isAgainstHead);
                 }
                 Optional<Line> line = Line.parse(lines.array(), lines.from(), lines.to(), sha256);
-                // What stands between files is for those who verify: here it matters where it ends.
+                // Continuity between files is left to the verifier; only the tail matters here.
                 boolean goesOn = first || (line.isPresent() && line.get().follows(last));
                 if (line.isEmpty() || !line.get().holds() || !goesOn) {
                     return new Scan(last, end, true, isAgainstHead);
@@ -189,7 +187,7 @@ final class TailRepair {
                 .isPresent();
     }
 
-    /// Cuts the end of a file. Whole lines are copied before: they may be worth a look.
+    /// Truncates a file. Complete lines are first saved to a copy for inspection.
     private void cut(Path path, Scan scan, long size) throws IOException {
         try (FileChannel file =
                 FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

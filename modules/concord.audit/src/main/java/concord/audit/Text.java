@@ -4,13 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// Bytes of JSON that are put together, again and again in the same array.
+/// A reusable byte buffer for building JSON.
 final class Text {
 
     private static final int FIRST_CAPACITY = 1 << 18;
     private static final int DIGITS_MAX = 20;
 
-    /// The longest key has as many.
+    /// Equal to the maximum key length.
     private static final int STRING_MAX_BYTES = 1 << 10;
 
     private static final byte[] CUT = "…".getBytes(StandardCharsets.UTF_8);
@@ -37,8 +37,8 @@ final class Text {
         }
     }
 
-    /// ASCII that needs no escape.
-    @SuppressWarnings("deprecation") // takes the low bytes, which for ASCII is all there is
+    /// Appends ASCII that needs no escaping.
+    @SuppressWarnings("deprecation") // copies only the low bytes, which suffices for ASCII
     Text raw(String ascii) {
         int count = ascii.length();
         room(count);
@@ -72,7 +72,7 @@ final class Text {
         return this;
     }
 
-    /// A number of so many digits, with zeros in front.
+    /// Appends a zero-padded number.
     Text digits(int value, int digits) {
         room(digits);
         length += digits;
@@ -93,8 +93,8 @@ final class Text {
         return this;
     }
 
-    /// A text of JSON, in quotes. One that is longer than a key can be is cut and ends in `…`, so
-    /// that a line is never longer than [LineSource#LINE_MAX_BYTES].
+    /// Appends a quoted JSON string. One longer than the maximum key length is truncated with `…`,
+    /// so that lines stay within [LineSource#LINE_MAX_BYTES].
     Text string(String value) {
         raw("\"");
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
@@ -115,7 +115,7 @@ final class Text {
         return raw("\"");
     }
 
-    /// Between two characters.
+    /// Truncates at a character boundary.
     private static byte[] cut(byte[] utf8) {
         int end = STRING_MAX_BYTES;
         while ((utf8[end] & 0xc0) == 0x80) {

@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The name of a file of the trail: `audit_2026-11-26.jsonl`, then `audit_2026-11-26_001.jsonl`.
-/// Its day never goes back: no line in it is of a later day, though one may be of an earlier one
-/// where the clock was set back.
+/// The name of a trail file: `audit_2026-11-26.jsonl`, then `audit_2026-11-26_001.jsonl`. File
+/// dates never decrease. No line is dated later than its file, but one may be dated earlier if the
+/// clock was set back.
 ///
-/// @param day the day, in UTC
-/// @param number which file of the day it is, from 0
+/// @param day the date, in UTC
+/// @param number the position within the day, starting at 0
 record TrailFile(LocalDate day, int number) implements Comparable<TrailFile> {
 
     private static final Pattern NAME =
@@ -28,7 +28,7 @@ record TrailFile(LocalDate day, int number) implements Comparable<TrailFile> {
     private static final Comparator<TrailFile> ORDER =
             Comparator.comparing(TrailFile::day).thenComparingInt(TrailFile::number);
 
-    /// The file of a name; empty when it is no file of a trail.
+    /// Parses a file name; empty if it is not that of a trail file.
     static Optional<TrailFile> parse(String name) {
         Matcher matcher = NAME.matcher(name);
         if (!matcher.matches()) {
@@ -45,7 +45,7 @@ record TrailFile(LocalDate day, int number) implements Comparable<TrailFile> {
         }
     }
 
-    /// The files of a directory, the oldest first; none when there is no directory.
+    /// Lists the trail files, oldest first; empty if the directory does not exist.
     static List<TrailFile> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.flatMap(file -> parse(String.valueOf(file.getFileName())).stream())
@@ -54,7 +54,7 @@ record TrailFile(LocalDate day, int number) implements Comparable<TrailFile> {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (UncheckedIOException e) {
-            throw e.getCause(); // the disk has failed in the middle
+            throw e.getCause(); // an I/O error during the listing
         }
     }
 

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Checks a chain from its oldest line to its newest, in one pass and in little memory.
+/// Verifies the hash chain in a single pass with bounded memory.
 final class Verifier {
 
     private final Path directory;
     private final Optional<Head> head;
     private final MessageDigest sha256 = LineWriter.sha256();
 
-    /// Hashes that lines of certain numbers must have.
+    /// The expected hashes by sequence number.
     private final TreeMap<Long, String> known = new TreeMap<>();
 
     private final AuditAnchor base;
@@ -37,11 +37,11 @@ final class Verifier {
         this.last = base;
     }
 
-    /// Checks what is in a directory.
+    /// Verifies the trail in a directory.
     ///
-    /// @param noted points that the chain must go through
+    /// @param noted anchors that the chain must match
     static AuditVerdict verify(Path directory, Collection<AuditAnchor> noted) throws IOException {
-        // In this order: the files have at least what the head knows of.
+        // Read the head first, so that the files contain at least the line that it records.
         Verifier verifier = new Verifier(directory, Head.read(directory));
         List<TrailFile> files = TrailFile.list(directory);
         String reason = verifier.check(files, noted);
@@ -56,13 +56,13 @@ final class Verifier {
                         .map(why -> new AuditVerdict.Fault(verifier.file, verifier.line, why)));
     }
 
-    /// Whether a point is before the oldest line, so that nothing is there to hold it against.
+    /// Returns whether an anchor precedes the oldest line and so cannot be checked.
     private boolean isTooOld(AuditAnchor anchor) {
         long oldest = lines == 0 ? last.sequence() + 1 : first;
         return anchor.sequence() < oldest && anchor.sequence() != base.sequence();
     }
 
-    /// @return what is wrong, null when nothing is
+    /// @return the fault, or null if the chain is intact
     private @Nullable String check(List<TrailFile> files, Collection<AuditAnchor> noted)
             throws IOException {
         head.ifPresent(it -> known.put(it.last().sequence(), it.last().hash()));
@@ -145,7 +145,7 @@ final class Verifier {
                     + now.sequence()
                     + ")";
         }
-        // An interrupted retention leaves files behind that the base has passed already.
+        // An interrupted retention run can leave files that precede the base.
         boolean isLeftOver = lines == 0 && now.sequence() <= last.sequence() && now.sequence() > 0;
         if (!isLeftOver && !now.follows(last)) {
             return breach(now);

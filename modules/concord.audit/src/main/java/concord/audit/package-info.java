@@ -1,5 +1,6 @@
-/// The audit trail. On the way of a line: [concord.audit.AuditObserver] sees an operation, the
-/// [concord.audit.AuditQueue] keeps it until the [concord.audit.AuditWriter] makes a line of it
-/// ([concord.audit.LineWriter]), which [concord.audit.Journal] appends to a file. Behind a crash
-/// [concord.audit.TailRepair] finds where to go on. [concord.audit.FileTrail] reads.
+/// The audit trail. [concord.audit.AuditObserver] puts each operation into the
+/// [concord.audit.AuditQueue]. The [concord.audit.AuditWriter] thread formats it with
+/// [concord.audit.LineWriter] and appends it through [concord.audit.Journal].
+/// [concord.audit.TailRepair] recovers after a crash, and [concord.audit.FileTrail] reads the
+/// files.
 package concord.audit;

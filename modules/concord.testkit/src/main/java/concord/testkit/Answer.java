@@ -2,10 +2,10 @@ package concord.testkit;
 
 import java.util.List;
 
-/// What a store answered to an [Ask].
+/// A store's response to an [Ask].
 public sealed interface Answer {
 
-    /// Stands for a revision that is not known.
+    /// Denotes an unknown revision.
     long NO_REVISION = 0;
 
     /// A put or a delete took effect.
@@ -13,11 +13,10 @@ public sealed interface Answer {
     /// @param revision its revision, or [#NO_REVISION]
     record Wrote(long revision) implements Answer {}
 
-    /// A put or a delete took no effect: its condition does not hold, or there is nothing to
-    /// delete.
+    /// A put or a delete had no effect: its condition failed, or there was nothing to delete.
     record Refused() implements Answer {}
 
-    /// A key is there.
+    /// The key exists.
     ///
     /// @param value its value
     /// @param revision the revision that last wrote it, or [#NO_REVISION]
@@ -29,8 +28,8 @@ public sealed interface Answer {
     /// A transaction was executed.
     ///
     /// @param succeeded whether its tests held
-    /// @param revision the revision of its writes if there are any, or [#NO_REVISION]
-    /// @param answers to what it executed; those of writes need no revision
+    /// @param revision the revision of its writes, or [#NO_REVISION]
+    /// @param answers the responses to the executed operations; those of writes need no revision
     record Decided(boolean succeeded, long revision, List<Answer> answers) implements Answer {
 
         /// Keeps a copy.
@@ -38,7 +37,7 @@ public sealed interface Answer {
             answers = List.copyOf(answers);
         }
 
-        /// Whether one of the writes took effect.
+        /// Returns whether any write took effect.
         public boolean wrote() {
             return answers.stream().anyMatch(Wrote.class::isInstance);
         }

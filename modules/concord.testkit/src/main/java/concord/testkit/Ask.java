@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// What a client asked of a store, as a [History] records it. Values are text that means nothing
-/// here, revisions are the store's.
+/// A client request as recorded in a [History]. Values are opaque strings; revisions are the
+/// store's.
 ///
-/// Revisions in conditions are ones that the client has heard of: the checks take it that nobody
-/// guesses the revision of a write of which no answer was heard.
+/// The checkers assume that conditions use only revisions that a client has observed, and never
+/// guess the revision of an unacknowledged write.
 public sealed interface Ask {
 
-    /// The keys that it reads or writes.
+    /// Returns the keys that the request reads or writes.
     Set<String> keys();
 
-    /// Whether it may change something.
+    /// Returns whether the request may modify the store.
     boolean writes();
 
-    /// Reads a key, as of the moment.
+    /// A linearizable read.
     ///
     /// @param key the key
     record Get(String key) implements Ask {
@@ -32,8 +32,8 @@ public sealed interface Ask {
         }
     }
 
-    /// Reads a key, perhaps as it was a while ago: no search looks for its place, but what it
-    /// answers must have been there once.
+    /// A possibly stale read. It is excluded from the linearizability search, but must return a
+    /// value that the key once had.
     ///
     /// @param key the key
     record StaleGet(String key) implements Ask {
@@ -71,7 +71,7 @@ public sealed interface Ask {
         }
     }
 
-    /// Deletes a key, if it is there and a condition holds.
+    /// Deletes a key if it exists and a condition holds.
     ///
     /// @param key the key
     /// @param when the condition
@@ -93,14 +93,14 @@ public sealed interface Ask {
         }
     }
 
-    /// Executes the one list when all tests hold, else the other.
+    /// Executes `success` if all tests hold, and `failure` otherwise.
     ///
-    /// @param tests what has to hold
+    /// @param tests the conditions
     /// @param success gets, puts and deletes
     /// @param failure gets, puts and deletes
     record Txn(List<Test> tests, List<Ask> success, List<Ask> failure) implements Ask {
 
-        /// Keeps copies, which hold no transactions.
+        /// Copies the lists and rejects nested transactions.
         public Txn {
             tests = List.copyOf(tests);
             success = List.copyOf(success);
@@ -131,7 +131,7 @@ public sealed interface Ask {
         }
     }
 
-    /// What has to hold of a key for a transaction to succeed.
+    /// A condition of a transaction.
     ///
     /// @param key the key
     /// @param when the condition
@@ -146,7 +146,7 @@ public sealed interface Ask {
         /// The key is absent.
         When ABSENT = new Absent();
 
-        /// The key is there.
+        /// The key exists.
         When PRESENT = new Present();
 
         /// It always holds.
@@ -155,7 +155,7 @@ public sealed interface Ask {
         /// The key is absent.
         record Absent() implements When {}
 
-        /// The key is there.
+        /// The key exists.
         record Present() implements When {}
 
         /// The key has this value.

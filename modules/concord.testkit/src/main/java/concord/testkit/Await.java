@@ -5,29 +5,28 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Waits until something holds, for what nobody tells of by itself.
+/// Polls for conditions that have no notification.
 public final class Await {
 
-    /// How long [#until(String, BooleanSupplier)] waits: longer than anything should take on a busy
-    /// machine.
+    /// The default timeout, generous enough for a busy machine.
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final long PAUSE_NANOS = 5_000_000;
 
     private Await() {}
 
-    /// Waits until a condition holds, at most [#PATIENCE].
+    /// Waits up to [#PATIENCE] for a condition.
     ///
-    /// @param what is waited for, as the failure tells it
-    /// @throws AssertionError when it does not hold by then
+    /// @param what describes the condition in the failure message
+    /// @throws AssertionError on timeout
     public static void until(String what, BooleanSupplier condition) {
         until(() -> what, PATIENCE, condition);
     }
 
-    /// Waits until a condition holds, at most this long.
+    /// Waits up to the given timeout for a condition.
     ///
-    /// @param what is waited for, as the failure tells it; asked for when it failed
-    /// @throws AssertionError when it does not hold by then, or the thread is interrupted
+    /// @param what describes the condition; evaluated only on failure
+    /// @throws AssertionError on timeout or interruption
     public static void until(Supplier<String> what, Duration patience, BooleanSupplier condition) {
         long end = System.nanoTime() + patience.toNanos();
         while (!condition.getAsBoolean()) {

@@ -10,12 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The calls of a search: which have found their place in the order, in which order, and which may
-/// come next.
+/// The partial linearization of a search: the calls placed so far and the candidates to follow.
 ///
-/// Calls that were answered have the numbers from 0 in the order of their starts; those of unknown
-/// outcome follow. Calls that have no place yet are chained, so that taking one out and putting it
-/// back cost nothing; they are put back in the reverse order.
+/// Completed calls are numbered from 0 by start time, followed by calls of unknown outcome.
+/// Unplaced calls form a doubly linked list, so removal and reinsertion take constant time. Calls
+/// must be reinserted in reverse order.
 final class CallOrder<I, O> {
 
     private static final int UNRANKED = -1;
@@ -25,18 +24,18 @@ final class CallOrder<I, O> {
 
     private final BitSet reads = new BitSet();
 
-    /// Of each call the one before and after it that has no place; the last two are the anchors.
+    /// The links between unplaced calls; the last two elements are sentinels.
     private final int[] before;
 
     private final int[] after;
 
-    /// The calls that have a rank, in its order, and where each call stands among them.
+    /// The ranked calls in rank order, and each call's position among them.
     private final int[] ranked;
 
     private final long[] rank;
     private final int[] rankedAt;
 
-    /// The first of the ranked ones that has no place.
+    /// The first unplaced ranked call.
     private int firstRanked;
 
     private final BitSet placed = new BitSet();
@@ -113,24 +112,24 @@ final class CallOrder<I, O> {
         return reads.get(number);
     }
 
-    /// Whether every call that was answered has its place; the others need none.
+    /// Returns whether all completed calls are placed. The others are optional.
     boolean isComplete() {
         return answeredLeft == 0;
     }
 
-    /// How many calls have their place.
+    /// Returns the number of placed calls.
     int length() {
         return length;
     }
 
-    /// The calls that may come next as far as time and ranks tell: none may come after one that
-    /// started when it had ended. Those that were answered come first.
+    /// Returns the calls that real-time order and ranks allow next, completed calls first. A call
+    /// cannot follow one that started after it ended.
     int[] candidates() {
         int[] found = new int[16];
         int count = 0;
         long firstEnd = Long.MAX_VALUE;
         int head = headOfAnswered();
-        // What starts when another ends may have come before it: the clock is no finer.
+        // Equal timestamps count as concurrent, because the clock cannot order them.
         for (int i = after[head]; i != head && call(i).start() <= firstEnd; i = after[i]) {
             firstEnd = Math.min(firstEnd, call(i).end());
             if (isInRank(i)) {
@@ -150,7 +149,7 @@ final class CallOrder<I, O> {
         return !isRanked(number) || rank[number] == rank[ranked[firstRanked]];
     }
 
-    /// The lowest rank of a call that has no place, if there is one.
+    /// Returns the lowest rank among the unplaced calls, if any.
     OptionalLong nextRank() {
         return firstRanked < ranked.length
                 ? OptionalLong.of(rank[ranked[firstRanked]])
@@ -178,7 +177,7 @@ final class CallOrder<I, O> {
         }
     }
 
-    /// Takes the places back of all but the first calls of the order.
+    /// Backtracks to the first `to` calls.
     void takeBack(int to) {
         while (length > to) {
             int number = trail[--length];
@@ -196,18 +195,18 @@ final class CallOrder<I, O> {
         }
     }
 
-    /// Which calls that were answered have their place. Nearly all of them do up to some point, so
-    /// what is kept is that point and the few beyond it.
+    /// Returns the set of placed completed calls, stored compactly as a contiguous prefix plus the
+    /// few calls beyond it.
     Placed placed() {
         int low = placed.nextClearBit(0);
         return new Placed(low, placed.get(low, Math.max(low, placed.length())));
     }
 
-    /// @param low the first call that was answered and has no place
-    /// @param beyond those after it that have one
+    /// @param low the first unplaced completed call
+    /// @param beyond the placed calls after it
     record Placed(int low, BitSet beyond) {}
 
-    /// Which calls of unknown outcome have their place.
+    /// Returns the placed calls of unknown outcome.
     BitSet placedUnknown() {
         return (BitSet) placedUnknown.clone();
     }

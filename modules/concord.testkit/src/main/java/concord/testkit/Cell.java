@@ -4,19 +4,17 @@ import concord.testkit.Ask.When;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What a key holds in a [StoreModel].
+/// The state of one key in a [StoreModel].
 ///
-/// @param value its value; null when it is absent
-/// @param revision the revision of the write that made it so, or [Answer#NO_REVISION] when nobody
-///   has heard of it yet
-/// @param floor the revision, or the lowest that it can be; a write that comes after has a higher
-///   one
+/// @param value its value; null if absent
+/// @param revision the revision of the last write, or [Answer#NO_REVISION] if not yet observed
+/// @param floor a lower bound on that revision; any later write has a higher one
 record Cell(@Nullable String value, long revision, long floor) {
 
     /// A key that was never written.
     static final Cell EMPTY = new Cell(null, -1, 0);
 
-    /// Whether a condition holds. Revisions that nobody has heard of can be any.
+    /// The result of a condition, which an unobserved revision can leave open.
     enum Holds {
         YES,
         NO,
@@ -27,7 +25,7 @@ record Cell(@Nullable String value, long revision, long floor) {
         return value != null;
     }
 
-    /// Whether a condition of a write holds, which an absent key has no revision for.
+    /// Evaluates the condition of a write, for which an absent key has no revision.
     Holds holds(When when) {
         return switch (when) {
             case When.Always() -> Holds.YES;
@@ -38,7 +36,7 @@ record Cell(@Nullable String value, long revision, long floor) {
         };
     }
 
-    /// Whether a condition of a transaction holds, for which an absent key is at 0.
+    /// Evaluates the condition of a transaction, for which an absent key has revision 0.
     Holds holdsInTest(When when) {
         return !isThere() && when instanceof When.At(long expected)
                 ? of(expected == 0)
@@ -56,7 +54,7 @@ record Cell(@Nullable String value, long revision, long floor) {
         return holds ? Holds.YES : Holds.NO;
     }
 
-    /// The cell, now that a condition is known to hold of it: it tells the revision.
+    /// Refines the cell with the revision that a satisfied condition reveals.
     Cell given(When when) {
         return when instanceof When.At(long expected) && isThere() ? at(expected) : this;
     }
@@ -65,7 +63,7 @@ record Cell(@Nullable String value, long revision, long floor) {
         return new Cell(value, known, Math.max(floor, known));
     }
 
-    /// The cell after a read that found it there, or empty when that could not be.
+    /// Returns the cell after a read that found a value, or empty if that read is impossible.
     Optional<Cell> found(String read, long at) {
         if (!read.equals(value)) {
             return Optional.empty();
@@ -77,7 +75,7 @@ record Cell(@Nullable String value, long revision, long floor) {
                 : Optional.empty();
     }
 
-    /// The cell after a read that found it absent, or empty when that could not be.
+    /// Returns the cell after a read that found no value, or empty if that read is impossible.
     Optional<Cell> foundAbsent() {
         return isThere() ? Optional.empty() : Optional.of(this);
     }

@@ -6,31 +6,31 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The wall clocks of the members of a test: they run with real time and may be hours apart. The
-/// clocks that only go forward are real.
+/// Per-member wall clocks for simulating clock skew. They advance in real time with adjustable
+/// offsets. Monotonic clocks are unaffected.
 public final class Clocks {
 
     private final Map<String, Duration> offsets = new ConcurrentHashMap<>();
 
-    /// Wall clocks that are all right.
+    /// Creates clocks without skew.
     public Clocks() {}
 
-    /// Lets the wall clock of a member differ from real time by this much, from now on: it jumps.
+    /// Sets a member's offset from real time. Its wall clock jumps accordingly.
     public void offset(String id, Duration offset) {
         offsets.put(id, offset);
     }
 
-    /// By how much the wall clock of a member differs from real time.
+    /// Returns a member's offset from real time.
     public Duration offset(String id) {
         return offsets.getOrDefault(id, Duration.ZERO);
     }
 
-    /// The wall clock of a member.
+    /// Returns a member's wall clock.
     public InstantSource wall(String id) {
         return () -> InstantSource.system().instant().plus(offset(id));
     }
 
-    /// The surroundings of a member with its clock and these wires.
+    /// Returns a member's environment, with its clock and the given network.
     public Surroundings surroundings(String id, Surroundings.Wire wire) {
         return new TestSurroundings(wall(id), System::nanoTime, wire);
     }

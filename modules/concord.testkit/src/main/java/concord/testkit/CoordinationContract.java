@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What every [concord.core.Store] does for coordination: lifetimes, conditions, transactions,
-/// ranges, history and watches.
+/// Contract tests for the coordination features of a [concord.core.Store]: lifetimes, conditions,
+/// transactions, ranges, history and watches.
 public abstract class CoordinationContract extends QueryContract {
 
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -269,7 +269,7 @@ public abstract class CoordinationContract extends QueryContract {
         assertEquals(second + 1, behind.oldestRevision());
     }
 
-    /// It was read from what the store was before it was recovered, say.
+    /// Such a revision may predate a recovery, for example.
     @Test
     void aWatchThatIsAheadOfTheStoreIsToldWhereItGoesOn() {
         long next = store().put("key", Value.of(1)).revision() + 1;
@@ -349,7 +349,7 @@ public abstract class CoordinationContract extends QueryContract {
         }
     }
 
-    /// Keeps what it is told.
+    /// Records the signals that it receives.
     private static final class Recorder implements Flow.Subscriber<Changes> {
 
         private final BlockingQueue<Flow.Subscription> subscribed = new LinkedBlockingQueue<>();

@@ -7,15 +7,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Messages of one direction with the moment at which each is due; none overtakes another. Its
-/// owner guards it.
+/// A FIFO queue of one link's messages with their due times. The owner synchronizes access.
 final class DelayedQueue {
 
     private record Message(Runnable delivery, long dueNanos) {}
 
     private final Deque<Message> messages = new ArrayDeque<>();
 
-    /// For which moment somebody was told to look again; of no meaning when nobody was.
+    /// The time of the scheduled wake-up; valid only if `alarmed`.
     private long alarmNanos;
 
     private boolean alarmed;
@@ -41,7 +40,8 @@ final class DelayedQueue {
         messages.clear();
     }
 
-    /// The first message if it is due. If it is not, `look` is run on a virtual thread when it is.
+    /// Returns the first message if it is due. Otherwise schedules `look` on a virtual thread for
+    /// its due time.
     @Nullable Runnable poll(Runnable look) {
         @Nullable Message first = messages.peek();
         if (first == null) {

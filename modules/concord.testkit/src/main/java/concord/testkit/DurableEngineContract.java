@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// What an engine with a disk does besides: what it acknowledged is there when it is opened again.
-/// Within a test, [#open] opens the same data each time.
+/// Contract tests for a durable engine: acknowledged writes survive reopening. Within a test,
+/// [#open] must open the same data each time.
 public abstract class DurableEngineContract extends EngineContract {
 
     /// For subclasses.

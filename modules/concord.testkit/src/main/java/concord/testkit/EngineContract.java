@@ -21,10 +21,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/// What every engine does: one order of all writes, answers in that order, reads as fresh as they
-/// were asked for, and an end without loss. Extend it and open the engine's members.
+/// Contract tests for an engine: writes are totally ordered and acknowledged in that order, reads
+/// meet their consistency level, and shutdown loses nothing. Extend this class and implement
+/// [#open].
 ///
-/// Tests write to the first member and read at every member; with one member they are the same.
+/// Tests write to the first member and read from every member.
 public abstract class EngineContract extends ManyCallersContract {
 
     private List<Concord> members = List.of();
@@ -32,10 +33,10 @@ public abstract class EngineContract extends ManyCallersContract {
     /// For subclasses.
     protected EngineContract() {}
 
-    /// Opens the members of a cluster, or the one that is a cluster of its own, ready to serve.
-    /// They are empty when a test opens them first, and closed by the test.
+    /// Opens the members of a cluster, possibly just one, ready to serve. They must be empty when a
+    /// test first opens them. The test closes them.
     ///
-    /// @param settings what the test needs; add where the data is and who the members are
+    /// @param settings the settings that the test needs; add the data directory and the membership
     protected abstract List<Concord> open(Settings settings);
 
     @BeforeEach
@@ -224,7 +225,7 @@ public abstract class EngineContract extends ManyCallersContract {
     @Test
     void closingFinishesTheWritesThatWereAccepted() {
         List<CompletableFuture<Written>> writes = new ArrayList<>();
-        // Not many: an engine waits for them, and not for ever.
+        // Only a few, because an engine waits a limited time for them when it closes.
         for (int i = 0; i < 200; i++) {
             writes.add(store().async().put("key" + i, Value.of(i)));
         }

@@ -6,8 +6,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AssertionFailureBuilder;
 import org.junit.jupiter.api.function.Executable;
 
-/// Expects calls to fail as the contract says, thrown by the call itself or by the future that it
-/// returned.
+/// Asserts that a call fails with an error code, either directly or through its future.
 final class Failures {
 
     private Failures() {}

@@ -14,16 +14,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The wires between the members of a test, which it cuts, slows down and heals.
+/// A network between test members that can be partitioned, delayed and healed.
 ///
-/// A cut link holds its messages and delivers them in their order once it is healed, as TCP does
-/// under a partition; [#forget()] loses them, as a broken connection does. Within one direction
-/// messages never overtake each other.
+/// A cut link buffers its messages and delivers them in order once healed, as TCP does across a
+/// partition. [#forget()] drops them, as a broken connection does. Each direction is FIFO.
 ///
-/// Thread-safe. A message is delivered on the thread that sends it, that heals its link, or that
-/// delivers another of the same direction already; a slow one on a virtual thread. No lock is held
-/// meanwhile, so a delivery may send, cut and heal. Nothing is left to chance: the same calls on
-/// one thread deliver in the same order.
+/// This class is thread-safe. A message is delivered on the thread that sends it, heals its link or
+/// is already delivering in that direction; a delayed message is delivered on a virtual thread. No
+/// lock is held during delivery, so a delivery may send, cut and heal. The same calls on one thread
+/// always produce the same delivery order.
 public final class FaultyNetwork implements Surroundings.Wire {
 
     private final SortedMap<String, SortedMap<String, Link>> links = new TreeMap<>();
@@ -32,7 +31,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
     private final Set<String> killed = new HashSet<>();
     private final Map<String, Integer> lives = new HashMap<>();
 
-    /// A network whose wires hold nothing up.
+    /// Creates a network without faults.
     public FaultyNetwork() {}
 
     @Override
@@ -52,8 +51,8 @@ public final class FaultyNetwork implements Surroundings.Wire {
         link.deliver();
     }
 
-    /// The wire of one life of a member, which ends when the member is killed: what a dead member
-    /// still sends is lost, also when another of its name is alive by then.
+    /// Returns the wire for a new incarnation of a member. Once that incarnation is killed, its
+    /// messages are dropped, even if the member has restarted.
     public synchronized Surroundings.Wire wire(String id) {
         killed.remove(id);
         int life = lives.merge(id, 1, Integer::sum);
@@ -61,9 +60,8 @@ public final class FaultyNetwork implements Surroundings.Wire {
                 carry(from, to, delivery, () -> life == lives.getOrDefault(id, 0));
     }
 
-    /// Ends the life of a member: what is on its way from and to it is lost, and so is what its
-    /// wires are given from now on. Until it is buried or has a new wire, what is sent to it is
-    /// lost as well.
+    /// Kills a member's current incarnation, dropping messages in transit to and from it and all
+    /// that it sends later. Messages to it are dropped until [#bury] or [#wire] is called.
     public void kill(String id) {
         synchronized (this) {
             killed.add(id);
@@ -72,8 +70,8 @@ public final class FaultyNetwork implements Surroundings.Wire {
         each(link -> link.touches(id), Link::forget);
     }
 
-    /// Delivers again what is sent to a member that was killed and is gone: whoever sends to it
-    /// learns that nobody listens.
+    /// Resumes delivery to a killed member that has shut down, so that senders find its port
+    /// closed.
     public synchronized void bury(String id) {
         killed.remove(id);
     }
@@ -83,7 +81,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
         link(from, to).cut = true;
     }
 
-    /// Lets one direction of a link, if it was cut, deliver again, what it holds first.
+    /// Restores one direction of a link, delivering its buffered messages first.
     public void mend(String from, String to) {
         Link link;
         synchronized (this) {
@@ -93,8 +91,8 @@ public final class FaultyNetwork implements Surroundings.Wire {
         link.deliver();
     }
 
-    /// Divides the members: those of different groups cannot talk. Whoever is in no group talks to
-    /// all. An earlier partition ends.
+    /// Partitions the members into groups that cannot reach each other, replacing any earlier
+    /// partition. A member in no group can reach all others.
     @SafeVarargs
     @SuppressWarnings("varargs") // the array is only read
     public final void partition(Set<String>... parts) {
@@ -125,7 +123,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
         each(link -> link.touches(id), Link::deliver);
     }
 
-    /// Delays each message of one direction by this much of real time from now on.
+    /// Delays subsequent messages in one direction by the given real time.
     public void slow(String from, String to, Duration delay) {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("negative delay: " + delay);
@@ -135,8 +133,8 @@ public final class FaultyNetwork implements Surroundings.Wire {
         }
     }
 
-    /// Ends every cut, partition, isolation and delay, and delivers what was held: link by link in
-    /// the order of their names, within each in the order in which it was sent.
+    /// Removes all cuts, partitions, isolations and delays. Buffered messages are delivered link by
+    /// link in name order, and in send order within a link.
     public void heal() {
         synchronized (this) {
             groups.clear();
@@ -146,12 +144,12 @@ public final class FaultyNetwork implements Surroundings.Wire {
         each(_ -> true, Link::deliver);
     }
 
-    /// Loses everything that is held. Cut links stay cut.
+    /// Drops all buffered messages. Cut links stay cut.
     public void forget() {
         each(_ -> true, Link::forget);
     }
 
-    /// How many messages have not been delivered yet.
+    /// Returns the number of undelivered messages.
     public synchronized int held() {
         return links.values().stream()
                 .flatMap(ends -> ends.values().stream())
@@ -159,7 +157,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
                 .sum();
     }
 
-    /// Whether a message of this direction would be held.
+    /// Returns whether this direction is blocked.
     public synchronized boolean isCut(String from, String to) {
         return link(from, to).isCut();
     }
@@ -223,15 +221,15 @@ public final class FaultyNetwork implements Surroundings.Wire {
             }
         }
 
-        /// Delivers all that may arrive now, unless somebody does so already, who then delivers
-        /// what came meanwhile too: so they stay in order.
+        /// Delivers all due messages. If another thread is already delivering, it takes these too,
+        /// which preserves order.
         void deliver() {
             @Nullable Runnable next = next(true);
             while (next != null) {
                 try {
                     next.run();
                 } catch (RuntimeException e) {
-                    // The wire is no way for a receiver's failure to reach the sender.
+                    // A receiver's exception must not propagate to the sender.
                     Thread current = Thread.currentThread();
                     current.getUncaughtExceptionHandler().uncaughtException(current, e);
                 }

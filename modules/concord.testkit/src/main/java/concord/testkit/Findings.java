@@ -3,10 +3,10 @@ package concord.testkit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a check found.
+/// The result of a consistency check.
 ///
-/// @param violations what cannot have happened in a store that keeps its promises, for people
-/// @param undecided what the check gave up on, which may be right or wrong
+/// @param violations descriptions of behaviour that a correct store cannot show
+/// @param undecided descriptions of the parts that the check could not decide
 public record Findings(List<String> violations, List<String> undecided) {
 
     private static final int TOLD = 20;
@@ -17,15 +17,15 @@ public record Findings(List<String> violations, List<String> undecided) {
         undecided = List.copyOf(undecided);
     }
 
-    /// Nothing to complain of.
+    /// The result with no findings.
     public static final Findings NONE = new Findings(List.of(), List.of());
 
-    /// Whether everything was decided, and is right.
+    /// Returns whether there are no violations and nothing is undecided.
     public boolean isClean() {
         return violations.isEmpty() && undecided.isEmpty();
     }
 
-    /// These and those of another check.
+    /// Combines these findings with those of another check.
     public Findings and(Findings other) {
         List<String> wrong = new ArrayList<>(violations);
         wrong.addAll(other.violations);
@@ -34,16 +34,16 @@ public record Findings(List<String> violations, List<String> undecided) {
         return new Findings(wrong, open);
     }
 
-    /// Fails with what was found, unless everything was decided and is right.
+    /// Asserts that there are no violations and nothing is undecided.
     ///
-    /// @throws AssertionError with the first of the findings
+    /// @throws AssertionError with the first findings
     public void assertClean() {
         if (!isClean()) {
             throw new AssertionError(this);
         }
     }
 
-    /// The first of the findings, one a line.
+    /// Lists the first findings, one per line.
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>();

@@ -5,8 +5,8 @@ import concord.core.Value;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-/// Holds up the thread that completes futures until it is closed, so that a test can attach to
-/// futures that cannot have completed yet.
+/// Blocks the thread that completes futures until closed, so that a test can attach callbacks to
+/// futures that are certain to be incomplete.
 final class HeldAnswers implements AutoCloseable {
 
     private final CountDownLatch released;
@@ -15,7 +15,7 @@ final class HeldAnswers implements AutoCloseable {
         this.released = released;
     }
 
-    /// Holds up the answers of a store; it writes to a key of its own to get there.
+    /// Blocks a store's completions, using a write to a dedicated key.
     static HeldAnswers of(Store store) throws InterruptedException {
         while (true) {
             CountDownLatch released = new CountDownLatch(1);
@@ -30,7 +30,7 @@ final class HeldAnswers implements AutoCloseable {
             if (!ranOn.join().equals(caller)) {
                 return new HeldAnswers(released);
             }
-            // The future was complete already and its caller ran the action: once more.
+            // The future was already complete, so the caller ran the action: retry.
             released.countDown();
             caller.join();
         }

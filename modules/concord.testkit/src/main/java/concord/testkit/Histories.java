@@ -13,42 +13,42 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Checks a [History] of a store that was empty when it began: whether there is an order of its
-/// calls that respects real time and in which an atomic store would have answered so. Both checks
-/// take it that no two writes have the same revision; the second one makes sure of it.
+/// Checks that a [History] of an initially empty store is linearizable.
 ///
-/// Two checks complement each other. [#checkOrder] searches for that order, key by key, and for
-/// keys that transactions connect together; it needs no revisions and uses those that are known.
-/// [#checkRevisions] trusts that revisions are the order and looks at each call once or twice, also
-/// across keys.
+/// Two checks complement each other. [#checkOrder] searches for a linearization of each key, or
+/// each group of keys connected by transactions; it uses revisions where known but does not need
+/// them. [#checkRevisions] takes revisions as the order and visits each call once or twice, across
+/// keys. Both assume that no two writes share a revision, which the latter verifies.
 public final class Histories {
 
     private static final int TOLD = 6;
 
     private Histories() {}
 
-    /// Both checks.
+    /// Runs both checks.
     public static Findings check(History history) {
         return checkRevisions(history).and(checkOrder(history));
     }
 
-    /// What revisions alone tell: each acknowledged write has its own; writes of which one ended
-    /// before the other began have theirs in that order; a read returns what was written at the
-    /// revision that it names, neither before that write began, nor when a later one had been
-    /// acknowledged or read before the read began.
+    /// Checks the properties that follow from revisions alone:
+    ///
+    /// - Acknowledged writes have distinct revisions, consistent with real-time order.
+    /// - A read returns the value written at the revision that it reports, and not before that
+    ///   write started.
+    /// - A read does not return a revision older than one acknowledged or read before it started.
     public static Findings checkRevisions(History history) {
         return new RevisionCheck(history.calls()).run();
     }
 
-    /// Searches for the order, with [Linearizability#LIMIT] for each group of keys.
+    /// Searches for a linearization, with [Linearizability#LIMIT] for each group of keys.
     public static Findings checkOrder(History history) {
         return checkOrder(history, Linearizability.LIMIT);
     }
 
-    /// Searches for the order.
+    /// Searches for a linearization.
     ///
-    /// @param limit how many configurations may be met for each group of keys before it is left
-    ///   undecided
+    /// @param limit the number of configurations to explore per group of keys before leaving it
+    ///     undecided
     public static Findings checkOrder(History history, int limit) {
         List<String> violations = new ArrayList<>();
         List<String> undecided = new ArrayList<>();
@@ -88,7 +88,7 @@ public final class Histories {
                 + verdict.stuck();
     }
 
-    /// The calls that have a place in the order, by the keys that they share with others.
+    /// Groups the calls to linearize by the keys that they share.
     private static Map<String, List<Linearizability.Call<Ask, Answer>>> groups(List<Call> calls) {
         Groups groups = new Groups();
         List<Call> ordered = calls.stream().filter(Histories::hasPlace).toList();
@@ -112,9 +112,9 @@ public final class Histories {
         };
     }
 
-    /// A transaction of unknown outcome that compares revisions, which the search may not know,
-    /// stands for each way that it may have gone: one call for each. An order has one of them; or
-    /// more, and then perhaps a fault is not found.
+    /// Expands a transaction of unknown outcome into one call per possible execution if it compares
+    /// revisions, which the search may not know. A linearization may include more than one of them,
+    /// in which case a violation can be missed.
     private static List<Call> ways(Call call) {
         if (call.outcome() == Outcome.UNKNOWN
                 && call.ask() instanceof Ask.Txn(var tests, var success, var failure)
@@ -155,7 +155,7 @@ public final class Histories {
         return ask.keys().stream().findFirst().orElse("");
     }
 
-    /// Keys of which some call has both, or that are so connected through others.
+    /// A union-find of the keys that calls connect.
     private static final class Groups {
         private final Map<String, String> parents = new HashMap<>();
 
@@ -166,7 +166,7 @@ public final class Histories {
             }
         }
 
-        /// The key that stands for the group of a key.
+        /// Returns the representative of a key's group.
         String of(String key) {
             String at = key;
             String parent = parents.getOrDefault(at, at);

@@ -15,30 +15,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Records what clients asked of a store and what they heard, with the time of both on one clock
-/// that only goes forward. [Histories] checks it, also after it was written to a file and read
-/// again.
+/// Records client calls and their responses, timed by one monotonic clock. A history can be saved
+/// to a file, read back and checked with [Histories].
 ///
-/// Thread-safe. A call takes about 150 bytes; a million of them fit everywhere.
+/// This class is thread-safe. Each call takes about 150 bytes.
 public final class History {
 
-    /// How a call ended for its client.
+    /// The outcome of a call from the client's point of view.
     public enum Outcome {
-        /// It was answered.
+        /// The client received a response.
         ANSWERED,
-        /// It surely had no effect, and has none later.
+        /// The call definitely had no effect and never will.
         FAILED,
-        /// It may have had an effect, may have it later, or never.
+        /// The call may have taken effect, may do so later, or may never do so.
         UNKNOWN
     }
 
-    /// A call as its client saw it.
+    /// A recorded call.
     ///
-    /// @param client who made it
-    /// @param start when, in nanoseconds since the history began
-    /// @param end when it was answered or given up; for calls without an answer that says nothing
-    ///   of when they take effect
-    /// @param answer there if it was answered
+    /// @param client the client's id
+    /// @param start the invocation time, in nanoseconds since the history began
+    /// @param end the time of the response or of giving up; an unanswered call may take effect
+    ///     later
+    /// @param answer the response, if any
     public record Call(
             int client, Ask ask, long start, long end, Outcome outcome, @Nullable Answer answer) {
 
@@ -53,12 +52,12 @@ public final class History {
             }
         }
 
-        /// A call that was answered.
+        /// Returns a call that received a response.
         public static Call answered(int client, long start, long end, Ask ask, Answer answer) {
             return new Call(client, ask, start, end, Outcome.ANSWERED, answer);
         }
 
-        /// A call whose outcome is not known.
+        /// Returns a call of unknown outcome.
         public static Call unknown(int client, long start, Ask ask) {
             return new Call(client, ask, start, start, Outcome.UNKNOWN, null);
         }
@@ -68,10 +67,10 @@ public final class History {
     private final List<Call> calls = new ArrayList<>();
     private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
 
-    /// A history without calls that begins now.
+    /// Creates an empty history that starts now.
     public History() {}
 
-    /// A history of these calls.
+    /// Returns a history of the given calls.
     public static History of(List<Call> calls) {
         History history = new History();
         calls.forEach(history::add);
@@ -85,14 +84,14 @@ public final class History {
         }
     }
 
-    /// Notes that a client makes a call now.
+    /// Records the start of a call.
     public Pending begin(int client, Ask ask) {
         Pending call = new Pending(client, ask, now());
         pending.add(call);
         return call;
     }
 
-    /// Makes a call on this thread and records it. A failure is recorded and thrown on.
+    /// Runs a call on this thread and records it. An exception is recorded and rethrown.
     public Answer call(int client, Ask ask, Supplier<Answer> call) {
         Pending begun = begin(client, ask);
         try {
@@ -109,8 +108,8 @@ public final class History {
         return System.nanoTime() - began;
     }
 
-    /// The calls up to now, in the order of their ends; those that still wait are of unknown
-    /// outcome and come last.
+    /// Returns the calls so far in completion order, followed by pending calls with an unknown
+    /// outcome.
     public List<Call> calls() {
         List<Call> all;
         synchronized (calls) {
@@ -122,14 +121,14 @@ public final class History {
         return all;
     }
 
-    /// How many calls have ended.
+    /// Returns the number of calls that have ended.
     public int size() {
         synchronized (calls) {
             return calls.size();
         }
     }
 
-    /// Writes a line of JSON for each call to a file, in place of what it holds.
+    /// Writes one JSON line per call, overwriting the file.
     public void write(Path file) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             for (Call call : calls()) {
@@ -139,9 +138,9 @@ public final class History {
         }
     }
 
-    /// Reads what [#write] wrote.
+    /// Reads a file produced by [#write].
     ///
-    /// @throws IOException when it cannot be read, or a line is no call
+    /// @throws IOException if the file is unreadable or malformed
     public static History read(Path file) throws IOException {
         History history = new History();
         Map<String, String> texts = new HashMap<>();
@@ -160,13 +159,13 @@ public final class History {
         return history;
     }
 
-    /// Keys and values stand in many calls and need to be in memory once.
+    /// Interns keys and values, which recur in many calls.
     private static String shared(Map<String, String> texts, String text) {
         String known = texts.putIfAbsent(text, text);
         return known == null ? text : known;
     }
 
-    /// A call that waits for its answer. The first end counts.
+    /// A call in progress. Only its first outcome is recorded.
     public final class Pending {
         private final int client;
         private final Ask ask;
@@ -178,23 +177,23 @@ public final class History {
             this.start = start;
         }
 
-        /// It was answered now.
+        /// Records a response.
         public void answered(Answer answer) {
             end(Outcome.ANSWERED, answer);
         }
 
-        /// It failed now and surely had no effect.
+        /// Records a failure that definitely had no effect.
         public void failed() {
             end(Outcome.FAILED, null);
         }
 
-        /// No answer will be heard.
+        /// Records that the outcome is unknown.
         public void unknown() {
             end(Outcome.UNKNOWN, null);
         }
 
-        /// It failed now with this. Of a write a failure of the store that does not rule out an
-        /// effect, and any that is none of the store's, leaves the outcome unknown.
+        /// Records an exception. The outcome of a write is unknown unless the exception is a store
+        /// error that rules out an effect.
         public void failed(Throwable failure) {
             if (ask.writes() && mayHaveEffect(failure)) {
                 unknown();

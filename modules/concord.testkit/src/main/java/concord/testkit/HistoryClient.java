@@ -22,9 +22,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/// A client of a store whose calls are recorded: it asks the store what an [Ask] says and notes
-/// what is answered. Values are stored as raw bytes of their text. Blocking, and meant for one
-/// thread, as many of them as a test likes.
+/// A blocking client that executes [Ask]s against a store and records them in a [History]. Values
+/// are stored as the raw bytes of their strings. Use one instance per thread.
 public final class HistoryClient {
 
     private final History history;
@@ -32,10 +31,10 @@ public final class HistoryClient {
     private final Store store;
     private final boolean isStale;
 
-    /// A client whose reads are linearizable, or are recorded as such so that a check finds out.
+    /// Creates a client whose reads are recorded, and later checked, as linearizable.
     ///
-    /// @param id tells it from others in the history
-    /// @param store with the consistency that its reads are to have
+    /// @param id identifies the client in the history
+    /// @param store the store, configured with the read consistency to test
     public HistoryClient(History history, int id, Store store) {
         this(history, id, store, false);
     }
@@ -47,19 +46,19 @@ public final class HistoryClient {
         this.isStale = isStale;
     }
 
-    /// The same client of another store, of another member for example.
+    /// Returns a copy that uses another store, such as that of another member.
     public HistoryClient of(Store other) {
         return new HistoryClient(history, id, other, isStale);
     }
 
-    /// The same client, whose single reads promise no more than that they are not made up.
+    /// Returns a copy whose single-key reads are recorded as [Ask.StaleGet].
     public HistoryClient stale() {
         return new HistoryClient(history, id, store, true);
     }
 
-    /// Asks and records.
+    /// Executes and records a request.
     ///
-    /// @throws concord.core.ConcordException when the store throws it; it is recorded too
+    /// @throws concord.core.ConcordException if the store throws it; the failure is recorded too
     public Answer ask(Ask ask) {
         Ask asked = isStale && ask instanceof Ask.Get(String key) ? new Ask.StaleGet(key) : ask;
         return history.call(id, asked, () -> answer(ask));

@@ -91,10 +91,10 @@ final class HistoryJson {
         }
     }
 
-    /// The call of a line.
+    /// Parses a line.
     ///
-    /// @param share gives the one instance of texts that are equal
-    /// @throws RuntimeException when it is none
+    /// @param share interns strings
+    /// @throws RuntimeException if the line is malformed
     static Call call(String line, UnaryOperator<String> share) {
         try {
             return new Reading(share).call(MAPPER.readTree(line));

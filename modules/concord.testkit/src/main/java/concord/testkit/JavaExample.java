@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The Java that a document shows: all that a page has is one program, and what a line prints is
-/// behind it, as in `out.println(1 + 1); // 2`.
+/// The Java examples of a Markdown page, combined into one program. A trailing comment states the
+/// expected output of a line, as in `out.println(1 + 1); // 2`.
 ///
-/// @param code the statements, in their order
-/// @param expected what they print, by the page
+/// @param code the statements, in page order
+/// @param expected the expected output lines
 public record JavaExample(String code, List<String> expected) {
 
     private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -25,9 +25,9 @@ public record JavaExample(String code, List<String> expected) {
         expected = List.copyOf(expected);
     }
 
-    /// What a page shows.
+    /// Extracts the examples of a page.
     ///
-    /// @throws AssertionError when it says of no line what that prints
+    /// @throws AssertionError if no line states its expected output
     public static JavaExample of(Path page) throws IOException {
         String code =
                 BLOCK.matcher(Files.readString(page))
@@ -41,14 +41,14 @@ public record JavaExample(String code, List<String> expected) {
         return new JavaExample(code, expected);
     }
 
-    /// Runs a program with this Java.
+    /// Runs a program on the current JDK.
     ///
-    /// @param source all of it, with the class `Program` in it
-    /// @param directory where it may be written
-    /// @param options of the JVM
-    /// @param arguments of the program
-    /// @return the lines that it wrote
-    /// @throws AssertionError when it does not end within a minute
+    /// @param source the complete source, with a class named `Program`
+    /// @param directory the directory to write the source to
+    /// @param options the JVM options
+    /// @param arguments the program arguments
+    /// @return the output lines
+    /// @throws AssertionError if it does not exit within a minute
     public static List<String> run(
             String source, Path directory, List<String> options, String... arguments)
             throws IOException, InterruptedException {

@@ -5,61 +5,60 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Decides whether a history of calls is linearizable: whether some order of them that respects
-/// real time is one that a sequential object could have answered so (Herlihy and Wing, 1990).
+/// Decides whether a history is linearizable: whether its calls have an order that respects real
+/// time and is legal for a sequential model (Herlihy and Wing, 1990).
 ///
-/// The search is Wing and Gong's (1993), which tries calls one after the other and takes back what
-/// leads nowhere, with Lowe's memory of the configurations that were met ("Testing for
-/// linearizability", 2017). It is exponential in the number of calls under way at once: check keys
-/// one by one where no call touches two. It gives up, and says so, when it has met too many
-/// configurations.
+/// The algorithm is Wing and Gong's backtracking search (1993) with Lowe's memoization of
+/// configurations ("Testing for linearizability", 2017). It is exponential in the number of
+/// concurrent calls, so check independent keys separately. It reports [Decision#GAVE_UP] after
+/// exploring too many configurations.
 public final class Linearizability {
 
-    /// How many configurations are met at most where no limit is given.
+    /// The default maximum number of configurations to explore.
     public static final int LIMIT = 1_000_000;
 
     private Linearizability() {}
 
-    /// A sequential object.
+    /// The sequential specification of an object.
     ///
-    /// @param <S> its states; equal ones are the same
-    /// @param <I> what is asked of it
-    /// @param <O> what it answers
+    /// @param <S> the state type, compared with `equals`
+    /// @param <I> the input type
+    /// @param <O> the output type
     public interface Model<S, I, O> {
 
-        /// The state before all calls.
+        /// Returns the initial state.
         S initial();
 
-        /// The state after a call, or empty when it would not have been answered so.
+        /// Returns the state after a call, or empty if the output is illegal in `state`.
         ///
-        /// @param output the answer, or empty when none was heard: then any is possible
+        /// @param output the observed output; if empty, any output is allowed
         Optional<S> step(S state, I input, Optional<O> output);
 
-        /// The place of a call that was answered among those that have one, where the answer tells
-        /// it, as the revision of a write does: calls take effect in the order of their ranks. That
-        /// leaves the search less to try. It must follow from [#step].
+        /// Returns the rank of a completed call if its output reveals one, as the revision of a
+        /// write does. Ranked calls take effect in rank order, which prunes the search. The order
+        /// must be implied by [#step].
         default OptionalLong rank(I input, O output) {
             return OptionalLong.empty();
         }
 
-        /// Whether a call of this rank can come after a state, as far as its rank tells.
+        /// Returns whether a call of the given rank may follow `state`, judging by rank alone.
         default boolean precedes(S state, long rank) {
             return true;
         }
 
-        /// Whether a call that was answered so is a read: wherever it stands, it does no more to
-        /// the state than to tell something of it that was not known, and where it tells nothing
-        /// the state stays equal. That leaves the search less to try as well.
+        /// Returns whether a completed call is a read, which prunes the search. In any position, a
+        /// read may only refine unknown parts of the state, and must otherwise leave it equal.
         default boolean isRead(I input, O output) {
             return false;
         }
     }
 
-    /// A call as its caller saw it.
+    /// A call as observed by its caller.
     ///
-    /// @param start when it was made, on a clock that all callers share
-    /// @param end when it was answered; without an answer it may take effect at any time, or never
-    /// @param output the answer; empty when none was heard
+    /// @param start the invocation time, on a clock shared by all callers
+    /// @param end the response time; a call without a response may take effect at any later time,
+    ///     or never
+    /// @param output the response, if any
     public record Call<I, O>(long start, long end, I input, Optional<O> output) {
 
         /// Checks the times.
@@ -69,34 +68,33 @@ public final class Linearizability {
             }
         }
 
-        /// A call that was answered.
+        /// Returns a call that received a response.
         public static <I, O> Call<I, O> answered(long start, long end, I input, O output) {
             return new Call<>(start, end, input, Optional.of(output));
         }
 
-        /// A call whose outcome is not known.
+        /// Returns a call of unknown outcome.
         public static <I, O> Call<I, O> unknown(long start, I input) {
             return new Call<>(start, Long.MAX_VALUE, input, Optional.empty());
         }
     }
 
-    /// What a search came to.
+    /// The conclusion of a search.
     public enum Decision {
-        /// There is such an order.
+        /// A linearization exists.
         LINEARIZABLE,
-        /// There is none.
+        /// No linearization exists.
         NOT_LINEARIZABLE,
-        /// The limit was met before it was known.
+        /// The search reached its limit without a conclusion.
         GAVE_UP
     }
 
-    /// What was found.
+    /// The result of a search.
     ///
-    /// @param decision whether there is such an order
-    /// @param order the order, or the longest beginning of one that was found; calls of unknown
-    ///   outcome stand in it where they are needed only
-    /// @param stuck the calls of which one would have had to come next where the longest beginning
-    ///   ends
+    /// @param decision the conclusion
+    /// @param order the linearization, or the longest valid prefix found; it includes calls of
+    ///     unknown outcome only where needed
+    /// @param stuck the calls that were candidates to extend that prefix
     public record Verdict<I, O>(Decision decision, List<Call<I, O>> order, List<Call<I, O>> stuck) {
 
         /// Keeps copies.
@@ -105,21 +103,21 @@ public final class Linearizability {
             stuck = List.copyOf(stuck);
         }
 
-        /// Whether there surely is such an order.
+        /// Returns whether a linearization was found.
         public boolean isLinearizable() {
             return decision == Decision.LINEARIZABLE;
         }
     }
 
-    /// Searches for an order, among [#LIMIT] configurations at most.
+    /// Searches for a linearization, exploring at most [#LIMIT] configurations.
     public static <S, I, O> Verdict<I, O> check(
             Model<S, I, O> model, Collection<Call<I, O>> history) {
         return check(model, history, LIMIT);
     }
 
-    /// Searches for an order.
+    /// Searches for a linearization.
     ///
-    /// @param limit how many configurations may be met before it gives up
+    /// @param limit the maximum number of configurations to explore
     public static <S, I, O> Verdict<I, O> check(
             Model<S, I, O> model, Collection<Call<I, O>> history, int limit) {
         return new LinearizabilitySearch<>(model, history, limit).run();

@@ -16,39 +16,35 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// One search of [Linearizability].
+/// One run of the [Linearizability] search. These rules prune it without changing the result:
 ///
-/// Some things keep it small, and none of them changes what it finds:
-///
-/// - A read that may come next comes next, if it tells nothing new: whatever order there is, it can
-///   be moved there.
-/// - A call of unknown outcome stands only right before one that needs it. If what comes next would
-///   have been answered so without it, then either it is not needed at all, or it can come after
-///   that, and such an order is tried as well. The order of two of them that need not be in either
-///   is that of their numbers.
-/// - What led nowhere leads nowhere with fewer calls of unknown outcome left to take effect.
-/// - Where ranks are known, calls have no other order.
+/// - An eligible read that reveals nothing new is placed immediately, since it can be moved there
+///   in any linearization.
+/// - A call of unknown outcome is placed only directly before a call that depends on it. Otherwise
+///   it is either unnecessary or can come later, and that order is tried too. Two such calls that
+///   commute are ordered by number.
+/// - A dead end remains one with fewer calls of unknown outcome available.
+/// - Ranked calls are placed only in rank order.
 final class LinearizabilitySearch<S, I, O> {
 
-    /// How often the model is asked for each configuration that may be met, at most.
+    /// The budget of model steps per allowed configuration.
     private static final long STEPS_PER_CONFIGURATION = 1_000;
 
-    /// What a search looks like from one point of it on, but for the calls of unknown outcome that
-    /// have taken effect.
+    /// The memoization key: the search state except for the set of placed calls of unknown outcome.
     ///
-    /// @param last the call of unknown outcome that was placed last, with the state before it, on
-    ///   which it depends what may come next
+    /// @param last the call of unknown outcome placed last and the state before it, which constrain
+    ///     the next call
     private record Configuration<S>(CallOrder.Placed placed, S state, @Nullable Last<S> last) {}
 
     private record Last<S>(int number, S before) {}
 
-    /// A point of the search.
+    /// A node of the search tree.
     private static final class Node<S> {
         final S state;
         final @Nullable Last<S> last;
         final int[] candidates;
 
-        /// How many calls had their place before the one that led here.
+        /// The number of calls placed before the one that led here.
         final int length;
 
         int next;
@@ -98,7 +94,7 @@ final class LinearizabilitySearch<S, I, O> {
         return new Verdict<>(Decision.LINEARIZABLE, order.order(), List.of());
     }
 
-    /// Keeps the longest order, which is told when there is no complete one.
+    /// Tracks the longest prefix, which is reported if the search fails.
     private void remember(Node<S> node) {
         if (order.length() > longest) {
             longest = order.length();
@@ -137,7 +133,7 @@ final class LinearizabilitySearch<S, I, O> {
         return rank.isEmpty() || model.precedes(state, rank.getAsLong());
     }
 
-    /// Places the reads that can be, and goes on from there if nothing like it was met before.
+    /// Places all eligible reads, then descends unless the configuration was already visited.
     private void enter(S state, @Nullable Last<S> last, int length) {
         boolean hasPlaced = true;
         boolean isSettled = false;
@@ -195,10 +191,10 @@ final class LinearizabilitySearch<S, I, O> {
         return next.isPresent() ? next.get() : null;
     }
 
-    /// Whether a call could have come before the one of unknown outcome that was placed last, or
-    /// instead of it, to the same end.
+    /// Returns whether a call reaches the same state when placed before, or instead of, the last
+    /// call of unknown outcome.
     ///
-    /// @param next the state that the call leads to
+    /// @param next the state after the call
     private boolean isNeedless(@Nullable Last<S> last, int number, S next) {
         if (last == null) {
             return false;
@@ -214,7 +210,7 @@ final class LinearizabilitySearch<S, I, O> {
         return next.equals(step(without, last.number));
     }
 
-    /// Whether there is a call that can come after one of unknown outcome and needs it.
+    /// Returns whether any candidate depends on the last call of unknown outcome.
     private boolean isNeeded(Node<S> node, Last<S> last, S next) {
         for (int candidate : node.candidates) {
             if (candidate != last.number) {

@@ -5,24 +5,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/// A wall clock and a clock that only goes forward, both of which stand still until a test moves
-/// them.
+/// A wall clock and a monotonic clock that advance only when a test moves them.
 ///
-/// A member hears of time that passes when it looks at its clock, which it does at least once a
-/// second of real time: await what is to happen.
+/// A member polls its clock at least once per second of real time, so tests must await the effects
+/// of advancing it.
 public final class ManualClock implements InstantSource {
 
     private Instant wall;
     private long nanos;
 
-    /// Clocks that stand at a moment.
+    /// Creates a clock set to the given instant.
     public ManualClock(Instant start) {
         this.wall = start;
     }
 
-    /// Lets time pass on both clocks.
+    /// Advances both clocks.
     ///
-    /// @throws IllegalArgumentException when it is to run backward
+    /// @throws IllegalArgumentException if the duration is negative
     public synchronized void advance(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException(
@@ -42,17 +41,17 @@ public final class ManualClock implements InstantSource {
         return wall;
     }
 
-    /// How much time has passed, in nanoseconds.
+    /// Returns the elapsed monotonic time in nanoseconds.
     public synchronized long nanoTime() {
         return nanos;
     }
 
-    /// Surroundings with these clocks and wires that hold nothing up.
+    /// Returns an environment with these clocks and a network without faults.
     public Surroundings surroundings() {
         return surroundings(Surroundings.Wire.OPEN);
     }
 
-    /// Surroundings with these clocks and these wires.
+    /// Returns an environment with these clocks and the given network.
     public Surroundings surroundings(Surroundings.Wire wire) {
         return new TestSurroundings(this, this::nanoTime, wire);
     }

@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/// What a [concord.core.Store] does when many call it at once.
+/// Contract tests for concurrent use of a [concord.core.Store].
 public abstract class ManyCallersContract extends CoordinationContract {
 
     private static final int CALLERS = 32;
@@ -30,7 +30,7 @@ public abstract class ManyCallersContract extends CoordinationContract {
     /// For subclasses.
     protected ManyCallersContract() {}
 
-    /// They all want the same processors, which may have other work.
+    /// Uses a long timeout, because the callers compete for processors that may be busy.
     private Store patient() {
         return store().timeout(Duration.ofMinutes(1));
     }
@@ -123,7 +123,7 @@ public abstract class ManyCallersContract extends CoordinationContract {
                     }
                     return last;
                 };
-        // Threads of the system: virtual ones that never wait would let the writer's wait for ever.
+        // Platform threads: virtual threads that never block would starve the writer.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             List<Future<Long>> readers = List.of(threads.submit(reader), threads.submit(reader));
             try {
@@ -144,7 +144,7 @@ public abstract class ManyCallersContract extends CoordinationContract {
         T call(int number) throws Exception;
     }
 
-    /// Lets all callers run at once and returns what each brought.
+    /// Runs all callers concurrently and returns their results.
     private static <T> List<T> all(Caller<T> caller) throws Exception {
         List<Callable<T>> calls = new ArrayList<>();
         for (int i = 0; i < CALLERS; i++) {

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// A cluster in a test of real processes: members of the image, on ports of this machine, that the
-/// test kills, stops and starts again. Clients talk to them as they would anywhere.
+/// A test cluster of real server processes on local ports, which a test can kill, stop and restart.
+/// Clients connect as they would in production.
 ///
 /// ```java
 /// try (ProcessCluster cluster = ProcessCluster.start(Path.of("concord/bin/concord"), 3, directory)) {
@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 /// }
 /// ```
 ///
-/// Members are called `n1`, `n2` and so on; the data of each is in a directory of its name, what it
-/// says in a file beside it that ends in `.log`. Closing it kills what still runs.
+/// Members are named `n1`, `n2` and so on. Each has a data directory with its name and a `.log`
+/// file next to it. Closing the cluster kills the remaining processes.
 public final class ProcessCluster implements AutoCloseable {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
@@ -44,18 +44,19 @@ public final class ProcessCluster implements AutoCloseable {
     private final Map<String, Process> running = new TreeMap<>();
     private final HttpClient client = HttpClient.newBuilder().connectTimeout(CALL_LIMIT).build();
 
-    /// Starts members and waits until all of them serve.
+    /// Starts the members and waits until all are ready.
     ///
-    /// @param launcher `bin/concord` of an image
-    /// @throws AssertionError when they don't
+    /// @param launcher the `bin/concord` of a runtime image
+    /// @throws AssertionError if a member does not become ready
     public static ProcessCluster start(Path launcher, int members, Path directory) {
         return start(launcher, members, directory, List.of());
     }
 
-    /// Starts members with more options, such as `--log-level`, and waits until all of them serve.
+    /// Starts the members with additional options, such as `--log-level`, and waits until all are
+    /// ready.
     ///
-    /// @param launcher `bin/concord` of an image
-    /// @throws AssertionError when they don't
+    /// @param launcher the `bin/concord` of a runtime image
+    /// @throws AssertionError if a member does not become ready
     public static ProcessCluster start(
             Path launcher, int members, Path directory, List<String> options) {
         ProcessCluster cluster = new ProcessCluster(launcher, members, directory, options);
@@ -132,31 +133,31 @@ public final class ProcessCluster implements AutoCloseable {
         return process;
     }
 
-    /// The names of all members, in order.
+    /// Returns the sorted names of all members.
     public List<String> ids() {
         return List.copyOf(ports.keySet());
     }
 
-    /// Where a member serves HTTP: `http://127.0.0.1:port`.
+    /// Returns a member's HTTP address, `http://127.0.0.1:port`.
     public URI http(String id) {
         return URI.create("http://127.0.0.1:" + of(id).http);
     }
 
-    /// Where a member shows its metrics.
+    /// Returns a member's metrics URL.
     public URI metrics(String id) {
         return URI.create("http://127.0.0.1:" + of(id).metrics + "/metrics");
     }
 
-    /// The process of a member that runs.
+    /// Returns a member's process id.
     ///
-    /// @throws IllegalStateException when it does not
+    /// @throws IllegalStateException if it is not running
     public long pid(String id) {
         return process(id).pid();
     }
 
-    /// Waits until a member serves.
+    /// Waits until a member is ready.
     ///
-    /// @throws AssertionError when it does not, or has ended
+    /// @throws AssertionError on timeout, or if the process exits
     public void awaitReady(String id) {
         Process process = process(id);
         Await.until(
@@ -173,7 +174,7 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /// Waits until one member leads and serves.
+    /// Waits for a leader that is ready.
     ///
     /// @return its name
     public String awaitLeader() {
@@ -191,12 +192,13 @@ public final class ProcessCluster implements AutoCloseable {
                 .findFirst();
     }
 
-    /// How a member's status begins when it leads. It goes on with all members, one of whom does.
+    /// Returns the start of a leader's status. The role alone is ambiguous, because the status
+    /// lists all members.
     private static String leads(String id) {
         return "\"node\":\"" + id + "\",\"role\":\"leader\"";
     }
 
-    /// The body of an answer with status 200.
+    /// Returns the response body if the status is 200.
     private Optional<String> get(String id, String path) {
         try {
             var answer =
@@ -219,7 +221,7 @@ public final class ProcessCluster implements AutoCloseable {
         awaitEnd(id, process(id).destroyForcibly());
     }
 
-    /// Stops a member in order, as SIGTERM does, and waits until it has ended.
+    /// Stops a member gracefully with SIGTERM and waits for it to exit.
     ///
     /// @return its exit code
     public int stop(String id) {
@@ -241,14 +243,14 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /// Starts a member again that was killed or stopped, and waits until it serves.
+    /// Restarts a killed or stopped member and waits until it is ready.
     public void restart(String id) {
         restart(id, launcher);
     }
 
-    /// Starts a member again with another version, and waits until it serves.
+    /// Restarts a member with another version and waits until it is ready.
     ///
-    /// @param program `bin/concord` of that version's image
+    /// @param program the `bin/concord` of that version's image
     public void restart(String id, Path program) {
         if (running.containsKey(id)) {
             throw new IllegalStateException(id + " is running");
@@ -257,7 +259,7 @@ public final class ProcessCluster implements AutoCloseable {
         awaitReady(id);
     }
 
-    /// Kills all members that run.
+    /// Kills all running members.
     @Override
     public void close() {
         running.values().forEach(Process::destroyForcibly);

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// How every [concord.core.Store] finds entries by their content.
+/// Contract tests for the queries and indexes of a [concord.core.Store].
 public abstract class QueryContract extends StoreContract {
 
     private static final Predicate ADULTS =
@@ -86,7 +86,7 @@ public abstract class QueryContract extends StoreContract {
                 () -> store().indexes().lookup("by age", Value.of(18)));
     }
 
-    /// The index is right before; only then is it used.
+    /// Waits until the planner uses the index. Results are correct even before that.
     private void awaitBuilt(Query query) {
         while (store().explain(query).index().isEmpty()) {
             Thread.onSpinWait();

@@ -3,13 +3,13 @@ package concord.testkit;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// What a call read of keys as they were before it.
+/// Extracts the reads of a call that observe the state before the call.
 final class Reads {
 
     private Reads() {}
 
-    /// Tells each key that was read, with what was found. Reads of a transaction that follow a
-    /// write of it are left out, for it may have been its own.
+    /// Reports each key read and its result. In a transaction, reads after a write are skipped,
+    /// because they may observe that write.
     static void of(Ask ask, Answer answer, BiConsumer<String, Answer> reader) {
         switch (ask) {
             case Ask.Get(String key) -> reader.accept(key, answer);

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the revisions of a history against each other and against real time.
+/// Checks a history's revisions against each other and against real time.
 final class RevisionCheck {
 
-    /// The read or the write of a key at a revision that nothing before it goes beyond.
+    /// The highest revision observed so far, and the call that observed it.
     private record Seen(long revision, Call call) {}
 
     private final List<Call> calls;
@@ -37,7 +37,7 @@ final class RevisionCheck {
         return new Findings(violations, List.of());
     }
 
-    /// What was read has been written, at that revision, by a call that had begun.
+    /// Checks that a value read was written at that revision by a call that had started.
     private void checkSource(Call call, String key, Answer read) {
         if (!(read instanceof Answer.Found(String value, long at)) || at == Answer.NO_REVISION) {
             return;
@@ -55,7 +55,8 @@ final class RevisionCheck {
         }
     }
 
-    /// Goes through starts and ends by time: what begins must not be behind what had ended.
+    /// Sweeps through time, checking that no call sees an older revision than a call that ended
+    /// before it started.
     private void checkTime() {
         List<Call> answered =
                 calls.stream().filter(call -> call.outcome() == Outcome.ANSWERED).toList();

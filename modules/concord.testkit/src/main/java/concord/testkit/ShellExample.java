@@ -13,20 +13,21 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A command that a document shows, and what it prints, so that a test can hold the document to it:
-/// in its `sh` blocks a line that begins with `$ ` is a command, and what follows is its output.
-/// `…` in a line stands for anything there; on a line of its own, for any number of lines.
+/// A shell command from a Markdown page with its expected output, for testing documentation.
+///
+/// In an `sh` block, a line starting with `$ ` is a command and the following lines are its output.
+/// `…` matches any text within a line or, alone on a line, any number of lines.
 ///
 /// @param command the command, for `sh`
-/// @param prints what the document says that it prints
+/// @param prints the expected output
 public record ShellExample(String command, String prints) {
 
     private static final Pattern BLOCK =
             Pattern.compile("^```sh\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
-    /// All examples of a document, in their order.
+    /// Extracts the examples of a document, in order.
     ///
-    /// @throws IOException when it cannot be read
+    /// @throws IOException if it cannot be read
     public static List<ShellExample> of(Path document) throws IOException {
         List<ShellExample> examples = new ArrayList<>();
         BLOCK.matcher(Files.readString(document))
@@ -43,9 +44,9 @@ public record ShellExample(String command, String prints) {
         return examples;
     }
 
-    /// Runs a command in a directory; it has to succeed.
+    /// Runs a command in a directory and asserts that it succeeds.
     ///
-    /// @return what it prints, errors too; curl shows no progress there
+    /// @return its standard output and error, without curl's progress meter
     public static String run(String command, Path directory)
             throws IOException, InterruptedException {
         // Without -s, curl shows its progress when it does not write to a terminal.
@@ -61,12 +62,12 @@ public record ShellExample(String command, String prints) {
         return output;
     }
 
-    /// Whether this is what the document says.
+    /// Returns whether the output matches the document.
     public boolean isPrinted(String output) {
         return output.stripTrailing().matches(pattern(prints.stripTrailing()));
     }
 
-    /// Fails when this is not what the document says.
+    /// Asserts that the output matches the document.
     public void assertPrinted(String output) {
         if (!isPrinted(output)) {
             assertEquals(prints.stripTrailing(), output.stripTrailing(), command);

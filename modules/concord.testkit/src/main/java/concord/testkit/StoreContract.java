@@ -22,18 +22,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
-/// What every [Store] does with one key at a time, whatever is behind it: an engine in this
-/// process, or a server. Extend it and say where the store comes from.
+/// Contract tests for the single-key operations of a [Store], embedded or remote. Extend this class
+/// and implement [#store()].
 ///
-/// A store whose values are limited by something else than the default of `limits.value-max-bytes`
-/// breaks this contract.
+/// The store must use the default `limits.value-max-bytes`.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public abstract class StoreContract {
 
     /// For subclasses.
     protected StoreContract() {}
 
-    /// The store, the same for a whole test; nobody else writes to it meanwhile.
+    /// Returns the store under test. It must stay the same throughout a test and have no other
+    /// writers.
     protected abstract Store store();
 
     @Test
@@ -237,7 +237,7 @@ public abstract class StoreContract {
         }
     }
 
-    /// A refused call leaves no trace: it takes no revision.
+    /// Asserts that a call fails without consuming a revision.
     private void refused(ErrorCode code, Executable call) {
         long before = store().delete("a key that never is").revision();
         Failures.assertFails(code, call);

@@ -12,13 +12,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A store of a few keys as a sequential object, empty at first. Revisions make it strict: each
-/// write has a higher one than the writes of its keys before it, and a read tells which write it
-/// saw.
+/// The sequential model of an initially empty store with a few keys. Revisions tighten it: each
+/// write has a higher revision than earlier writes to its keys, and a read identifies the write
+/// that it saw.
 ///
-/// Of a write without an answer the revision is not known until a read, or a condition that held,
-/// tells it. It is none that an acknowledged write has, of whatever key: where those leave no gap
-/// no such write can have been.
+/// The revision of an unacknowledged write is unknown until a read or a satisfied condition reveals
+/// it. It must fall into a gap between the revisions of acknowledged writes to any key.
 final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, Answer> {
 
     /// The revisions of acknowledged writes; empty when none is known.
@@ -28,8 +27,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
         this.taken = taken;
     }
 
-    /// The model of a store that has answered these calls, which are all that have written to it or
-    /// some of them.
+    /// Creates the model for a history, which need not include all writes to the store.
     static StoreModel of(List<History.Call> calls) {
         BitSet taken = new BitSet();
         for (History.Call call : calls) {
@@ -41,7 +39,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
         return new StoreModel(taken);
     }
 
-    /// The lowest revision that a write without an answer can have had after another.
+    /// Returns the lowest revision available to an unacknowledged write after `revision`.
     private long lowestAfter(long revision) {
         if (taken.isEmpty() || revision >= Integer.MAX_VALUE - 1) {
             return revision;
@@ -75,7 +73,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
         };
     }
 
-    /// Revisions are the order of all writes, whatever their keys.
+    /// Revisions totally order the writes across all keys.
     @Override
     public boolean precedes(Map<String, Cell> state, long rank) {
         return state.values().stream().allMatch(cell -> lowest(cell) < rank);
@@ -102,7 +100,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
         return fits ? Optional.of(step.result()) : Optional.empty();
     }
 
-    /// One call on its way through the store; copies only what changes.
+    /// The execution of one call, on a copy-on-write state.
     private final class Step {
         private final Map<String, Cell> state;
         private final Map<String, Cell> changed = new HashMap<>(2);
@@ -136,7 +134,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             return true;
         }
 
-        /// Whether the call can be answered so here.
+        /// Returns whether the response is legal in this state.
         boolean take(Ask ask, Answer answer) {
             return switch (answer) {
                 case Answer.Decided decided -> ask instanceof Ask.Txn txn && decide(txn, decided);
@@ -181,8 +179,8 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
                     && set(key, written(cell(key).given(when), value, revision, again));
         }
 
-        /// A revision is higher than that of the write before. If nobody has heard of that one,
-        /// there is room for it below.
+        /// Requires a revision above that of the previous write, leaving a gap for it if it is
+        /// unobserved.
         private Optional<Cell> written(
                 Cell cell, @Nullable String value, long revision, boolean again) {
             return revision == Answer.NO_REVISION
@@ -200,7 +198,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             return known(cell(test.key()).holdsInTest(test.when()), test.when());
         }
 
-        /// A revision that nobody has heard of is none that an acknowledged write has.
+        /// An unobserved revision cannot equal that of an acknowledged write.
         private Holds known(Holds holds, When when) {
             boolean isOfOther = when instanceof When.At(long expected) && isTaken(expected);
             return holds == Holds.PERHAPS && isOfOther ? Holds.NO : holds;
@@ -223,7 +221,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             return txn.tests().stream().allMatch(test -> holds(test) == Holds.YES);
         }
 
-        /// Takes it that all tests hold, and what they tell then. False if they cannot.
+        /// Assumes that all tests hold and refines the state. Returns false if they cannot hold.
         private boolean isGiven(Ask.Txn txn) {
             for (Ask.Test test : txn.tests()) {
                 if (holds(test) == Holds.NO) {
@@ -234,8 +232,8 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             return true;
         }
 
-        /// Lets a call take effect of which no answer was heard, if it has one here. If its
-        /// condition may hold, it did: without an effect it needs no place.
+        /// Applies a call of unknown outcome. A condition that may hold is assumed to, because a
+        /// call without effect need not be placed.
         boolean take(Ask ask) {
             switch (ask) {
                 case Ask.Get _, Ask.StaleGet _ -> {}
@@ -258,7 +256,7 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             return true;
         }
 
-        /// One that may take either branch stands for each of them: [Histories].
+        /// [Histories] expands a transaction that may take either branch into one call per branch.
         private boolean mayHaveHeld(Ask.Txn txn) {
             return txn.success().stream().anyMatch(Ask::writes)
                     && txn.tests().stream().allMatch(test -> holds(test) != Holds.NO);

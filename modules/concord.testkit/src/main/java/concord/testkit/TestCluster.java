@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// A cluster in a test: durable members in this process, on ports of this machine, with a network
-/// and wall clocks that the test disturbs.
+/// A test cluster of durable in-process members on local ports, with injectable network faults and
+/// clock skew.
 ///
 /// ```java
 /// try (TestCluster cluster = TestCluster.of(3).start(directory)) {
@@ -28,20 +28,20 @@ import java.util.stream.Collectors;
 /// }
 /// ```
 ///
-/// Members are called `n1`, `n2` and so on. The module `concord.raft` has to be on the module path.
-/// Closing it closes the members.
+/// Members are named `n1`, `n2` and so on. The module `concord.raft` must be on the module path.
+/// Closing the cluster closes its members.
 public final class TestCluster implements AutoCloseable {
 
     private final TestClusterPlan plan;
     private final FaultyNetwork network = new FaultyNetwork();
     private final Clocks clocks = new Clocks();
 
-    /// Where each member listens, also one that does not run.
+    /// The addresses of all members, including stopped ones.
     private final Map<String, String> addresses = new TreeMap<>();
 
     private final Map<String, Concord> running = new TreeMap<>();
 
-    /// Plans a cluster of that many members, which [TestClusterPlan#start] starts.
+    /// Returns a builder for a cluster of the given size. Start it with [TestClusterPlan#start].
     public static TestClusterPlan of(int members) {
         return new TestClusterPlan(members);
     }
@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /// Opens all members at once: a cluster forms only when all of them are there.
+    /// Opens all members concurrently, because a cluster forms only when all are present.
     void form() {
         try {
             openAll(List.copyOf(addresses.keySet()));
@@ -116,16 +116,16 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /// The names of all members that were ever started, in order.
+    /// Returns the sorted names of all members, including stopped ones.
     public List<String> ids() {
         synchronized (running) {
             return List.copyOf(addresses.keySet());
         }
     }
 
-    /// The host and port at which the others reach a member.
+    /// Returns a member's Raft address as `host:port`.
     ///
-    /// @throws IllegalArgumentException when there is none of this name
+    /// @throws IllegalArgumentException if there is no such member
     public String address(String id) {
         return addressOf(id);
     }
@@ -140,14 +140,14 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /// The directory of a member's data.
+    /// Returns a member's data directory.
     public Path directory(String id) {
         return plan.directory(id);
     }
 
-    /// A member that runs.
+    /// Returns a running member.
     ///
-    /// @throws IllegalStateException when it does not
+    /// @throws IllegalStateException if it is not running
     public Concord member(String id) {
         synchronized (running) {
             Concord member = running.get(id);
@@ -159,25 +159,25 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /// The members that run, in the order of their names.
+    /// Returns the running members, sorted by name.
     public List<Concord> members() {
         synchronized (running) {
             return List.copyOf(running.values());
         }
     }
 
-    /// The network between the members.
+    /// Returns the network between the members.
     public FaultyNetwork network() {
         return network;
     }
 
-    /// The wall clocks of the members.
+    /// Returns the wall clocks of the members.
     public Clocks clocks() {
         return clocks;
     }
 
-    /// The member that leads: of those that take themselves for the leader the one of the highest
-    /// term, which may have lost it already where the network is disturbed.
+    /// Returns the member that claims leadership with the highest term. Under network faults, it
+    /// may already have been deposed.
     public Optional<Concord> leader() {
         record Seen(Concord member, Status status) {}
         return members().stream()
@@ -187,16 +187,16 @@ public final class TestCluster implements AutoCloseable {
                 .map(Seen::member);
     }
 
-    /// Waits for a leader that a majority of the members that were ever started knows, at most
-    /// [Await#PATIENCE].
+    /// Waits up to [Await#PATIENCE] for a leader recognized by a majority of all members, counting
+    /// stopped ones.
     public Concord awaitLeader() {
         return awaitLeader(Await.PATIENCE);
     }
 
-    /// Waits for a leader that a majority of the members that were ever started knows, at most this
-    /// long.
+    /// Waits up to the given timeout for a leader recognized by a majority of all members, counting
+    /// stopped ones.
     ///
-    /// @throws AssertionError when there is none by then
+    /// @throws AssertionError on timeout
     public Concord awaitLeader(Duration patience) {
         List<Concord> found = new ArrayList<>();
         Await.until(
@@ -236,7 +236,7 @@ public final class TestCluster implements AutoCloseable {
                 .collect(Collectors.joining("; "));
     }
 
-    /// Waits until all members that run have applied what the leader has committed by now.
+    /// Waits until all running members have applied the leader's current commit index.
     public void awaitApplied() {
         long index = awaitLeader().status().commitIndex();
         Await.until(
@@ -247,22 +247,21 @@ public final class TestCluster implements AutoCloseable {
                                 .allMatch(member -> member.status().appliedIndex() >= index));
     }
 
-    /// Stops a member at once as far as the others can tell: what it sends and should get is lost
-    /// from now on. Its own part in this process is then closed, cut off from all; what it had not
-    /// yet written to its disk it may still write.
+    /// Simulates a crash as the other members see it: drops all traffic to and from a member, then
+    /// closes it. Unlike in a real crash, the member may still flush data to disk.
     public void crash(String id) {
         Concord member = takeOut(id);
         network.kill(id);
         try {
             member.close();
         } catch (ConcordException e) {
-            // It could not end in order, which is what a crash is about.
+            // An unclean shutdown is expected in a crash.
         } finally {
             network.bury(id);
         }
     }
 
-    /// Closes a member in order.
+    /// Closes a member gracefully.
     public void stop(String id) {
         takeOut(id).close();
     }
@@ -275,17 +274,17 @@ public final class TestCluster implements AutoCloseable {
         return member;
     }
 
-    /// Gives a member that does not run another port. Members that are opened from now on have it
-    /// in `cluster.members`; those that run are not told.
+    /// Assigns a new port to a stopped member. Members opened later have it in `cluster.members`;
+    /// running members are not notified.
     ///
-    /// @return its address from now on
+    /// @return the new address
     public String move(String id) {
         String address = "127.0.0.1:" + FreePorts.find(1).getFirst();
         place(id, address);
         return address;
     }
 
-    /// Lets two members that do not run have each other's address.
+    /// Swaps the addresses of two stopped members.
     public void swap(String one, String other) {
         String address = addressOf(one);
         place(one, addressOf(other));
@@ -301,9 +300,9 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /// Opens a member that was stopped or has crashed, on its data and at its address.
+    /// Reopens a stopped or crashed member with its data and address.
     ///
-    /// @throws IllegalStateException when it runs
+    /// @throws IllegalStateException if it is running
     public Concord restart(String id) {
         synchronized (running) {
             if (running.containsKey(id)) {
@@ -314,19 +313,19 @@ public final class TestCluster implements AutoCloseable {
         return member(id);
     }
 
-    /// Opens all members that do not run, at once, as after an outage.
+    /// Reopens all stopped members concurrently, as after an outage.
     public void restartAll() {
         openAll(ids().stream().filter(id -> !isRunning(id)).toList());
     }
 
-    /// Whether a member runs.
+    /// Returns whether a member is running.
     public boolean isRunning(String id) {
         synchronized (running) {
             return running.containsKey(id);
         }
     }
 
-    /// Closes the members that run, all at once and whatever state the network is in.
+    /// Heals the network and closes all running members concurrently.
     @Override
     public void close() {
         network.heal();

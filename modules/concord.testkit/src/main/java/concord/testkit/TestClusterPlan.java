@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// What a [TestCluster] is to be. Made with [TestCluster#of]; each setting of it returns it, until
-/// [#start].
+/// A builder for a [TestCluster]. Obtain one from [TestCluster#of] and finish with [#start].
 public final class TestClusterPlan {
 
     private final int members;
@@ -32,35 +31,34 @@ public final class TestClusterPlan {
         return members;
     }
 
-    /// Sets something for every member, as it would stand in a file: `limits.operation-timeout`,
-    /// `1s`.
+    /// Sets a setting on all members, as in `set("limits.operation-timeout", "1s")`.
     public TestClusterPlan set(String name, String text) {
         settings.put(name, text);
         return this;
     }
 
-    /// Sets something for one member, whatever holds for all.
+    /// Overrides a setting for one member.
     public TestClusterPlan set(String id, String name, String text) {
         ofMembers.computeIfAbsent(id, _ -> new HashMap<>()).put(name, text);
         return this;
     }
 
-    /// Sets after what silence of the leader the others elect a new one. Short ones make quick
-    /// tests, and on a busy machine leaders that change for no reason.
+    /// Sets the election timeout. A short one speeds up tests but causes spurious elections on a
+    /// busy machine.
     public TestClusterPlan electionTimeout(Duration timeout) {
         return set("raft.election-timeout", timeout.toMillis() + "ms");
     }
 
-    /// Lets observers hear what happens to a member, by its name.
+    /// Sets the function that supplies a member's observers, given its name.
     public TestClusterPlan observers(Function<String, List<Observer>> ofMember) {
         observers = ofMember;
         return this;
     }
 
-    /// Starts the members, each with its data in a directory of its name below this one.
+    /// Starts the members, each in a subdirectory of `data` with its name.
     ///
-    /// @throws IllegalStateException when no engine for clusters is linked
-    /// @throws AssertionError when members do not open
+    /// @throws IllegalStateException if no cluster engine is linked
+    /// @throws AssertionError if a member fails to open
     public TestCluster start(Path data) {
         if (Settings.known().stream().map(Setting::name).noneMatch("cluster.members"::equals)) {
             throw new IllegalStateException(

@@ -4,11 +4,11 @@ import concord.core.spi.Surroundings;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
-/// Surroundings put together from clocks and wires.
+/// An environment assembled from given clocks and a network.
 ///
 /// @param wallClock the wall clock
-/// @param monotonic a clock that only goes forward, in nanoseconds
-/// @param wire the wires to the other members
+/// @param monotonic the monotonic clock, in nanoseconds
+/// @param wire the network to the other members
 public record TestSurroundings(InstantSource wallClock, LongSupplier monotonic, Wire wire)
         implements Surroundings {
 

@@ -17,17 +17,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Checks what watchers received against each other and against what was written:
+/// Checks the events that watchers received against each other and against the writes:
 ///
-/// - in the order of revisions, each once, and all changes of a revision together;
-/// - whoever begins again goes on where it was, or hears the same again;
-/// - from where it began up to the last that it received, a watcher has every acknowledged write
-///   and everything that another watcher has, as far as it wants it, and the same of each;
-/// - what was put or deleted had been asked for, as often as it happened. Keys may expire at any
+/// - Revisions arrive in order, once each, with all their changes together.
+/// - A resumed watch leaves no gap, and any repeated events are identical.
+/// - From its start to its last event, a watcher receives every matching change that was
+///   acknowledged or that another watcher received, with identical content.
+/// - Every put and delete was requested at least as often as it occurred. Keys may expire at any
 ///   time.
 public final class WatchCheck {
 
-    /// Who tells of a change.
+    /// A change and the source that reported it.
     private record Told(Event event, String by) {}
 
     private final List<WatchLog> logs;
@@ -45,8 +45,8 @@ public final class WatchCheck {
         return new WatchCheck(logs).run();
     }
 
-    /// Checks watchers against each other and against a history that holds every put and every
-    /// delete of the keys that they want.
+    /// Checks watchers against each other and against a history, which must contain every put and
+    /// delete of the watched keys.
     public static Findings check(List<WatchLog> logs, History history) {
         WatchCheck check = new WatchCheck(logs);
         List<Call> calls = history.calls();
@@ -76,7 +76,7 @@ public final class WatchCheck {
                     written.put(key, new Told(new Event(type, key, value), "what was written"));
                     times.merge(key, 1, Integer::sum);
                 });
-        // A key that is written and deleted by one transaction has changed only if it was there.
+        // A key put and deleted in one transaction changes only if it existed before.
         written.values()
                 .removeIf(told ->
                         told.event.type() == Change.Type.DELETE
@@ -116,7 +116,7 @@ public final class WatchCheck {
         return new Write(event.key(), event.value());
     }
 
-    /// Whether a change is one of a call whose revision is not known.
+    /// Returns whether a change stems from a call with an unknown revision.
     private boolean isOfUnknownCall(
             WatchLog log, long revision, Event event, WrittenByRevision writes) {
         boolean isPut = event.type() == Change.Type.PUT;

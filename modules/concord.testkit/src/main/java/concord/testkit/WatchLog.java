@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What one watcher received, and where it began and resumed. [WatchCheck] checks it. Thread-safe.
+/// Records the events of one watcher and the revisions at which it started and resumed, for
+/// [WatchCheck]. Thread-safe.
 ///
-/// Keys and values are kept as text, as in a [History]: bytes that are no text in hexadecimal.
+/// Keys and values are stored as strings, as in a [History]; binary data is hex-encoded.
 public final class WatchLog {
 
     /// A change that was received.
@@ -19,7 +20,7 @@ public final class WatchLog {
     /// @param value the new value; empty when the key is gone
     public record Event(Change.Type type, String key, Optional<String> value) {}
 
-    /// What was received at once.
+    /// The events of one delivery.
     public record Batch(long revision, List<Event> events) {
 
         /// Keeps a copy.
@@ -28,10 +29,10 @@ public final class WatchLog {
         }
     }
 
-    /// A stretch without interruption: everything from a revision on that was received.
+    /// The batches received during one uninterrupted watch.
     ///
-    /// @param from the revision that was asked for
-    /// @param batches in the order in which they came
+    /// @param from the requested start revision
+    /// @param batches the batches in arrival order
     public record Stretch(long from, List<Batch> batches) {
 
         /// Keeps a copy.
@@ -45,28 +46,28 @@ public final class WatchLog {
     private final List<Long> begins = new ArrayList<>();
     private final List<List<Batch>> received = new ArrayList<>();
 
-    /// A log of a watcher of all keys.
+    /// Creates a log for a watcher of all keys.
     public WatchLog(String name) {
         this(name, _ -> true);
     }
 
-    /// A log of a watcher of these keys and all types of changes.
+    /// Creates a log for a watcher of all change types on the matching keys.
     ///
-    /// @param name tells it from others in what a check finds
+    /// @param name identifies the watcher in findings
     public WatchLog(String name, Predicate<String> keys) {
         this.name = name;
         this.keys = keys;
     }
 
-    /// Notes that the watcher begins, or begins again, with a revision.
+    /// Records that the watcher starts or resumes at a revision.
     public synchronized void begin(long from) {
         begins.add(from);
         received.add(new ArrayList<>());
     }
 
-    /// Notes what the watcher received.
+    /// Records received changes.
     ///
-    /// @throws IllegalStateException when it has not begun
+    /// @throws IllegalStateException if [#begin] has not been called
     public void receive(Changes changes) {
         receive(
                 new Batch(
@@ -74,9 +75,9 @@ public final class WatchLog {
                         changes.changes().stream().map(WatchLog::event).toList()));
     }
 
-    /// Notes what the watcher received.
+    /// Records a received batch.
     ///
-    /// @throws IllegalStateException when it has not begun
+    /// @throws IllegalStateException if [#begin] has not been called
     public synchronized void receive(Batch batch) {
         if (received.isEmpty()) {
             throw new IllegalStateException(name + " received something before it began");
@@ -100,7 +101,7 @@ public final class WatchLog {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /// The revision from which on the watcher has to go on to miss nothing and get nothing twice.
+    /// Returns the revision from which to resume without gaps or duplicates.
     public synchronized long next() {
         for (int i = received.size() - 1; i >= 0; i--) {
             if (!received.get(i).isEmpty()) {
@@ -110,17 +111,17 @@ public final class WatchLog {
         return begins.isEmpty() ? 1 : begins.getFirst();
     }
 
-    /// Its name.
+    /// Returns the watcher's name.
     public String name() {
         return name;
     }
 
-    /// Whether the watcher wants to hear of a key.
+    /// Returns whether the watch covers a key.
     public boolean wants(String key) {
         return keys.test(key);
     }
 
-    /// What it received.
+    /// Returns everything recorded so far.
     public synchronized List<Stretch> stretches() {
         List<Stretch> stretches = new ArrayList<>();
         for (int i = 0; i < begins.size(); i++) {

@@ -14,16 +14,15 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// What the calls of a history have written at which revision, as far as it is known.
+/// Indexes the writes of a history by revision, where that is known.
 final class WrittenByRevision {
 
-    /// A value of a key, or its deletion when there is none.
+    /// A put, or a deletion if the value is empty.
     record Write(String key, Optional<String> value) {}
 
     private record KeyAt(String key, long revision) {}
 
-    /// A call that may have written a value, or deleted when there is none, at a revision that is
-    /// not known. It did so once, or never.
+    /// A put or deletion that took effect at most once, at an unknown revision.
     private record Perhaps(Optional<String> value, Call call) {}
 
     private final Map<Long, Call> writers = new HashMap<>();
@@ -68,7 +67,7 @@ final class WrittenByRevision {
                 });
     }
 
-    /// What a call may write, each once even if both branches of a transaction do.
+    /// Collects the distinct writes that a call may perform, in either branch.
     private static void writes(Ask ask, Set<Write> found) {
         switch (ask) {
             case Ask.Get _, Ask.StaleGet _ -> {}
@@ -98,8 +97,8 @@ final class WrittenByRevision {
         };
     }
 
-    /// Tells each key that an acknowledged call has written, in order, with the value or none for a
-    /// deletion. Of several writes of a key the last one counts.
+    /// Reports the writes of an acknowledged call in order, with an empty value for a deletion. The
+    /// last write to a key wins.
     static void effects(Call call, BiConsumer<String, Optional<String>> effect) {
         switch (call.answer()) {
             case Answer.Wrote _ -> effect(call.ask(), effect);
@@ -129,18 +128,19 @@ final class WrittenByRevision {
         return writers.get(revision);
     }
 
-    /// Whether that is what the acknowledged call of a revision did to the key.
+    /// Returns whether the acknowledged call at a revision performed this write.
     boolean isWritten(Write write, long revision) {
         return write.value.equals(values.get(new KeyAt(write.key, revision)));
     }
 
-    /// Whether a call whose revision is not known and that began by then may have written a value.
+    /// Returns whether a call with an unknown revision, started no later than `by`, may have
+    /// written the value.
     boolean isPerhapsWritten(String key, String value, long by) {
         return perhaps.getOrDefault(key, List.of()).stream()
                 .anyMatch(it -> it.call.start() <= by && it.value.equals(Optional.of(value)));
     }
 
-    /// How often that may have been done at revisions of which no write is known.
+    /// Returns how often this write may have occurred at unknown revisions.
     long timesPerhaps(Write write) {
         return perhaps.getOrDefault(write.key, List.of()).stream()
                 .filter(it -> it.value.equals(write.value))
@@ -161,14 +161,14 @@ final class WrittenByRevision {
                 .anyMatch(it -> it.value.isEmpty() && it.call.start() <= by);
     }
 
-    /// Notes what a read has found at a revision of which no write is known.
+    /// Records a value read at a revision that has no known write.
     void learn(String key, long revision, String value, Call reader) {
         if (values.putIfAbsent(new KeyAt(key, revision), Optional.of(value)) != null) {
             compare(key, revision, value, reader);
         }
     }
 
-    /// Holds what a read has found against what is known of that key and revision.
+    /// Compares a value read with the known value of that key and revision.
     void compare(String key, long revision, String value, Call reader) {
         KeyAt at = new KeyAt(key, revision);
         if (!Optional.of(value).equals(values.get(at))) {

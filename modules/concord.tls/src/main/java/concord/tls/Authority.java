@@ -20,11 +20,11 @@ import java.util.Arrays;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/// An authority that makes certificates (RFC 5280), for development and tests: its key is where the
-/// program is, and it keeps no list of what it has signed.
+/// A certificate authority (RFC 5280) for development and tests. It holds its key in process and
+/// keeps no record of issued certificates.
 ///
-/// The JDK can make certificates, but in no API that a module may use. Keys are of EC P-256 and
-/// signatures ECDSA with SHA-256, which every TLS 1.2 and 1.3 has.
+/// The JDK exports no API for creating certificates. This class uses EC P-256 keys and ECDSA with
+/// SHA-256, which all implementations of TLS 1.2 and 1.3 support.
 public final class Authority {
 
     private static final byte[] ECDSA_WITH_SHA256 =
@@ -42,16 +42,16 @@ public final class Authority {
     private final KeyPair keys;
     private final KeyedCertificate own;
 
-    /// Makes an authority with a key of its own.
+    /// Creates a CA with a new key.
     ///
-    /// @param name its name, for people
-    /// @param from when it begins to be valid
-    /// @param until when it ends to be
+    /// @param name the common name
+    /// @param from the start of validity
+    /// @param until the end of validity
     public Authority(String name, Instant from, Instant until) {
         keys = newKeys();
         CertificatePlan plan = new CertificatePlan(name, List.of(), false, false, from, until);
         List<byte[]> extensions = new ArrayList<>();
-        // May sign certificates, but none of another authority.
+        // Path length 0: may not sign intermediate CAs.
         extensions.add(
                 critical(BASIC_CONSTRAINTS, Der.sequence(Der.yes(), Der.integer(BigInteger.ZERO))));
         extensions.add(critical(KEY_USAGE, Der.bits(1, new byte[] {0b0000_0110})));
@@ -62,10 +62,10 @@ public final class Authority {
                         keys.getPrivate());
     }
 
-    /// An authority that was made before.
+    /// Uses an existing CA.
     ///
-    /// @throws ConcordException.OpenFailed when the certificate may sign no others, or its key is
-    ///   not of EC
+    /// @throws ConcordException.OpenFailed if the certificate is not a CA certificate, or its key
+    ///     is not an EC key
     public Authority(KeyedCertificate own) {
         X509Certificate certificate = own.certificate();
         if (certificate.getBasicConstraints() < 0 || !own.key().getAlgorithm().equals("EC")) {
@@ -79,18 +79,18 @@ public final class Authority {
         this.own = own;
     }
 
-    /// Its own certificate, which it has signed itself, and its key.
+    /// Returns the CA's self-signed certificate and its key.
     public KeyedCertificate own() {
         return own;
     }
 
-    /// Makes a key and a certificate for it.
+    /// Generates a key pair and issues a certificate for it.
     public KeyedCertificate issue(CertificatePlan plan) {
         KeyPair made = newKeys();
         return new KeyedCertificate(sign(plan, made.getPublic()), made.getPrivate());
     }
 
-    /// Makes a certificate for a key, of whatever kind.
+    /// Issues a certificate for a public key of any algorithm.
     public X509Certificate sign(CertificatePlan plan, PublicKey key) {
         List<byte[]> extensions = new ArrayList<>();
         extensions.add(critical(BASIC_CONSTRAINTS, Der.sequence()));
@@ -159,7 +159,7 @@ public final class Authority {
         return Der.sequence(Der.identifier(id), Der.octets(value));
     }
 
-    /// A name for a key (RFC 7093 §2): the beginning of its hash.
+    /// Returns a key identifier: the truncated hash of the key (RFC 7093 §2).
     private static byte[] keyId(PublicKey key) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());

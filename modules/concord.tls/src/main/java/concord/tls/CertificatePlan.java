@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a certificate shall say.
+/// The specification of a certificate to issue.
 ///
-/// @param name whom it is for, for people: letters, digits, blanks, '_', '.' and '-'
-/// @param hosts the names and addresses of a server, none for a client
-/// @param server whether it is for a server
-/// @param client whether it is for a client; a member of a cluster is both
-/// @param from when it begins to be valid
-/// @param until when it ends to be
+/// @param name the common name: letters, digits, spaces, '_', '.' and '-'
+/// @param hosts the host names and IP addresses of a server; empty for a client
+/// @param server whether it is valid for server authentication
+/// @param client whether it is valid for client authentication; a cluster member needs both
+/// @param from the start of validity
+/// @param until the end of validity
 public record CertificatePlan(
         String name,
         List<String> hosts,
@@ -33,9 +33,9 @@ public record CertificatePlan(
                             + LABEL
                             + ")*");
 
-    /// Checks what was given.
+    /// Validates the name and the hosts.
     ///
-    /// @throws ConcordException.InvalidRequest when no certificate can say that
+    /// @throws ConcordException.InvalidRequest if any of them is invalid
     public CertificatePlan {
         hosts = List.copyOf(hosts);
         if (!NAME.matcher(name).matches()) {
@@ -53,10 +53,10 @@ public record CertificatePlan(
         }
     }
 
-    /// The address that a host is when it is no name.
+    /// Parses an IP literal; empty for a host name.
     static Optional<InetAddress> address(String host) {
         boolean canBeOne = host.contains(":") || host.matches("\\d+\\.\\d+\\.\\d+\\.\\d+");
-        if (!canBeOne || host.contains("%")) { // '%' is an interface of one machine
+        if (!canBeOne || host.contains("%")) { // a zone id is local to one machine
             return Optional.empty();
         }
         try {

@@ -4,24 +4,23 @@ import concord.core.spi.Surroundings;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/// TLS of a client, from PEM files that may change: connections that are made later see the new
-/// ones.
+/// Configures a client's TLS from PEM files. New connections pick up changes to the files.
 public final class ClientTls {
 
-    /// What a client shows.
+    /// A client's credentials for mutual TLS.
     ///
-    /// @param certificate the certificate, then those between it and its authority
+    /// @param certificate the certificate followed by its intermediates
     /// @param key its private key
     public record Own(TlsFile certificate, TlsFile key) {}
 
     private ClientTls() {}
 
-    /// TLS as the files say.
+    /// Creates a TLS context from the given files.
     ///
-    /// @param authority who signs the certificates of servers; without it whom Java trusts
-    /// @param own what is shown to servers that ask for a certificate
-    /// @param log is told of files that cannot be used later
-    /// @throws concord.core.ConcordException.OpenFailed when a file cannot be used
+    /// @param authority the CAs trusted for servers; defaults to the JDK's trust store
+    /// @param own the credentials for servers that request a client certificate
+    /// @param log receives reload failures
+    /// @throws concord.core.ConcordException.OpenFailed if a file is unusable
     public static SSLContext context(
             Optional<TlsFile> authority, Optional<Own> own, System.Logger log) {
         TlsFiles files =

@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// Writes the few things of DER (ITU-T X.690) that a certificate is made of.
+/// Encodes the subset of DER (ITU-T X.690) that certificates need.
 final class Der {
 
     /// Dates from this one on have four digits for the year (RFC 5280 §4.1.2.5).
@@ -32,9 +32,9 @@ final class Der {
         return tagged(0x04, content);
     }
 
-    /// A bit string.
+    /// Encodes a bit string.
     ///
-    /// @param unused how many bits of the last byte are none
+    /// @param unused the number of padding bits in the last byte
     static byte[] bits(int unused, byte[] content) {
         return tagged(0x03, join(new byte[] {(byte) unused}, content));
     }

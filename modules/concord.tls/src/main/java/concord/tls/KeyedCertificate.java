@@ -12,9 +12,10 @@ import java.util.Base64;
 /// @param key its private key
 public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
 
-    /// Reads the first certificate and the key of two PEM files.
+    /// Reads the first certificate and the private key from two PEM files.
     ///
-    /// @throws ConcordException.OpenFailed when one cannot be used, or they do not fit together
+    /// @throws ConcordException.OpenFailed if a file is unusable, or the key does not match the
+    ///     certificate
     public static KeyedCertificate read(TlsFile certificate, TlsFile key) {
         KeyedCertificate read =
                 new KeyedCertificate(
@@ -23,7 +24,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
         return read;
     }
 
-    /// The certificate as a PEM file.
+    /// Returns the certificate in PEM.
     public String certificatePem() {
         try {
             return pem("CERTIFICATE", certificate.getEncoded());
@@ -32,7 +33,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /// The key as a PEM file, in PKCS#8 and not encrypted.
+    /// Returns the key in PEM, as unencrypted PKCS#8.
     public String keyPem() {
         return pem("PRIVATE KEY", key.getEncoded());
     }
@@ -42,7 +43,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
     }
 
-    /// Without the key.
+    /// Returns the subject, omitting the key.
     @Override
     public String toString() {
         return TlsMaterial.name(certificate);

@@ -15,17 +15,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The blocks of a PEM file (RFC 7468). Text around them is left alone.
+/// The blocks of a PEM file (RFC 7468). Surrounding text is ignored.
 final class PemFile {
 
     private static final Pattern BLOCK =
             Pattern.compile("(?s)-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----");
 
-    /// Far more than any chain of certificates; so that another file does not fill the memory.
+    /// Far above any certificate chain; keeps a wrongly configured file from exhausting memory.
     private static final long MAX_BYTES = 1 << 20;
 
-    /// @param label what it is, such as `CERTIFICATE`
-    /// @param body its lines, in Base64
+    /// @param label the block type, such as `CERTIFICATE`
+    /// @param body the Base64 content
     record Block(String label, String body) {}
 
     private final TlsFile file;
@@ -36,9 +36,9 @@ final class PemFile {
         this.blocks = blocks;
     }
 
-    /// Reads the file of a setting.
+    /// Reads a configured file.
     ///
-    /// @throws ConcordException.OpenFailed when it is not there, or cannot be read
+    /// @throws ConcordException.OpenFailed if it is missing or unreadable
     static PemFile read(TlsFile file) {
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text(file));
@@ -94,7 +94,7 @@ final class PemFile {
         }
     }
 
-    /// That the file cannot be used.
+    /// Creates the exception for an unusable file.
     ///
     /// @param why completes "raft.tls.cert /the/file …"
     ConcordException.OpenFailed failure(String why, @Nullable Throwable cause) {

@@ -15,10 +15,10 @@ final class PemKey {
 
     private PemKey() {}
 
-    /// The first key of the file.
+    /// Reads the first key in the file.
     ///
-    /// @throws ConcordException.OpenFailed when there is none, or not such a one; says how to make
-    ///   it one
+    /// @throws ConcordException.OpenFailed if it is missing or unsupported; the message explains
+    ///     how to convert it
     static PrivateKey read(TlsFile of) {
         PemFile file = PemFile.read(of);
         for (PemFile.Block block : file.blocks()) {
@@ -65,7 +65,7 @@ final class PemKey {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
             } catch (InvalidKeySpecException e) {
-                // perhaps of another algorithm
+                // try the next algorithm
             } catch (NoSuchAlgorithmException e) {
                 throw new ConcordException.Internal(
                         "this JDK does not support the key algorithm " + algorithm, e);

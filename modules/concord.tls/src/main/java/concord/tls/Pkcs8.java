@@ -5,8 +5,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// Makes PKCS#8 (RFC 5958) of private keys in the older forms, which `openssl genrsa`, cert-manager
-/// and Vault write: before the key it tells of which algorithm it is.
+/// Converts the legacy private key formats that `openssl genrsa`, cert-manager and Vault write to
+/// PKCS#8 (RFC 5958), by prefixing an algorithm identifier.
 final class Pkcs8 {
 
     private static final byte[] RSA =
@@ -15,17 +15,17 @@ final class Pkcs8 {
 
     private static final int SEQUENCE = 0x30;
 
-    /// Where a key of EC has its curve.
+    /// The tag of the curve parameters in an EC key.
     private static final int PARAMETERS = 0xa0;
 
     private Pkcs8() {}
 
-    /// Of a key in PKCS#1 (RFC 8017).
+    /// Converts a PKCS#1 key (RFC 8017).
     static byte[] ofRsa(byte[] key) {
         return with(RSA, key);
     }
 
-    /// Of a key in SEC 1 (RFC 5915); empty when it names no curve, or is damaged.
+    /// Converts a SEC 1 key (RFC 5915); empty if it names no curve or is malformed.
     static Optional<byte[]> ofEc(byte[] key) {
         ByteBuffer in = ByteBuffer.wrap(key);
         try {
@@ -54,9 +54,9 @@ final class Pkcs8 {
         return Byte.toUnsignedInt(in.get());
     }
 
-    /// Reads how long an element is.
+    /// Reads the length of an element.
     ///
-    /// @throws BufferUnderflowException when there is less
+    /// @throws BufferUnderflowException if fewer bytes remain
     private static int length(ByteBuffer in) {
         int length = Byte.toUnsignedInt(in.get());
         if (length >= 0x80) {

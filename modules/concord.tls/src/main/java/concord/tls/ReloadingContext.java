@@ -12,11 +12,12 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/// A TLS context that is another one after the files have changed. What was made before goes on.
+/// A TLS context that replaces its delegate when the files change. Existing connections are
+/// unaffected.
 ///
-/// Reloading the certificate alone would not do: a context remembers sessions, and a client that
-/// resumes one shows no certificate. So whoever the new files do not trust would still come in, and
-/// a client would go on as who it was.
+/// Reloading only the certificate is not enough, because a context caches sessions and a resumed
+/// session skips certificate checks. Peers that the new files distrust could still connect, and a
+/// client would keep its old identity.
 final class ReloadingContext extends SSLContextSpi {
 
     private record Made(long generation, SSLContext context) {}
@@ -41,7 +42,7 @@ final class ReloadingContext extends SSLContextSpi {
         long generation = files.generation();
         if (kept.generation() != generation) {
             kept = make(generation);
-            made = kept; // of several threads the last wins: sessions of the others are forgotten
+            made = kept; // benign race: the last thread wins, and the others' sessions are lost
         }
         return kept.context();
     }

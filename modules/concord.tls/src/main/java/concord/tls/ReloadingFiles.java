@@ -18,22 +18,22 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// The newest good content of the files, and what TLS decides by it. For many threads.
+/// Provides TLS configuration from the latest valid content of a set of files. Thread-safe.
 ///
-/// Whoever asks may find that the files have changed, at most once a second, and reads them then.
-/// While they cannot be used, which is so for a moment when three files are replaced one by one,
-/// the last good ones are kept and the files are tried again each second.
+/// The files are checked for changes on access, at most once per second. While they are unusable,
+/// as happens briefly when they are replaced one by one, the last valid content stays in use and
+/// loading is retried.
 public final class ReloadingFiles {
 
-    /// How often at most the files are looked at.
+    /// The minimum interval between checks for changes.
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /// @param generation counts what was read, from 1
-    /// @param material what was read
+    /// @param generation the number of successful loads, starting at 1
+    /// @param material the loaded content
     record Loaded(long generation, TlsMaterial material) {}
 
-    /// @param identity the file's own number where the system has one: a file may be replaced by
-    ///   another of its size and time
+    /// @param identity the file key, if available, which detects a replacement with the same size
+    ///     and timestamp
     private record Stamp(FileTime modified, long size, @Nullable Object identity) {}
 
     private record Kept(Loaded newest, Optional<Loaded> before) {}
@@ -45,44 +45,44 @@ public final class ReloadingFiles {
 
     private volatile Kept kept;
     private volatile long nextLookNanos;
-    private List<Optional<Stamp>> stamps; // of what is kept; guarded by looking, as is the next
+    private List<Optional<Stamp>> stamps; // guarded by looking, as is the next field
     private String failure = "";
 
-    /// Reads the files. What others will not accept, such as a certificate that has expired, is a
-    /// warning in the log.
+    /// Reads the files. Problems that only peers will reject, such as an expired certificate, are
+    /// logged as warnings.
     ///
-    /// @throws ConcordException.OpenFailed when they cannot be used
+    /// @throws ConcordException.OpenFailed if the files are unusable
     public ReloadingFiles(TlsFiles files, Surroundings surroundings, System.Logger log) {
         this.files = files;
         this.surroundings = surroundings;
         this.log = log;
-        this.stamps = stamps(files); // before their content: a later change shows as one
+        this.stamps = stamps(files); // before reading, so a concurrent change is detected
         this.kept = new Kept(new Loaded(1, TlsMaterial.read(files)), Optional.empty());
         this.nextLookNanos = surroundings.nanoTime() + PAUSE.toNanos();
         warn(kept.newest().material());
     }
 
-    /// Shows the certificate of the files, as it is when a handshake begins.
+    /// Returns a key manager that presents the certificate current at the start of each handshake.
     public X509ExtendedKeyManager keyManager() {
         return new ReloadingKeyManager(this);
     }
 
-    /// Decides by the authority of the files, as it is when a handshake begins.
+    /// Returns a trust manager that uses the CAs current at the start of each handshake.
     public X509ExtendedTrustManager trustManager() {
         return new ReloadingTrustManager(this);
     }
 
-    /// A context that does both, and resumes no session of before the files have changed.
+    /// Returns a context with both managers, which resumes no session from before a reload.
     public SSLContext context() {
         return ReloadingContext.of(this);
     }
 
-    /// Counts what was read, from 1: another number is another content. Looks at the files.
+    /// Checks for changes and returns the number of successful loads, starting at 1.
     public long generation() {
         return current().generation();
     }
 
-    /// What is used for a handshake that begins now.
+    /// Returns the content for a new handshake.
     Loaded current() {
         if (surroundings.nanoTime() - nextLookNanos >= 0 && looking.tryLock()) {
             try {
@@ -94,7 +94,7 @@ public final class ReloadingFiles {
         return kept.newest();
     }
 
-    /// What was current when a handshake began that is still under way.
+    /// Returns the content that a running handshake started with, if still retained.
     Optional<Loaded> find(long generation) {
         Kept now = kept;
         return Stream.concat(Stream.of(now.newest()), now.before().stream())

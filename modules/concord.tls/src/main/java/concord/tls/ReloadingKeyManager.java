@@ -9,11 +9,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// Shows the certificate of the files, as it is when a handshake begins.
+/// Presents the certificate current at the start of each handshake.
 ///
-/// An alias names what was read from the files at one moment, so that certificate and key fit when
-/// the files change in between. Whom the other side says to trust does not matter: there is one
-/// certificate, and the other side decides on it.
+/// An alias identifies one generation of the files, so the certificate and key match even if a
+/// reload intervenes. The peer's accepted issuers are ignored, because there is only one
+/// certificate to offer.
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     private static final String PREFIX = "files-";
@@ -31,7 +31,7 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
         }
         String algorithm = now.material().key().get().getAlgorithm();
         for (String keyType : keyTypes) {
-            // EC_EC and EC_RSA are EC, signed by an authority of the one or the other
+            // EC_EC and EC_RSA are both EC keys; the suffix is the CA's algorithm
             if (keyType != null
                     && (keyType.equals(algorithm) || keyType.startsWith(algorithm + "_"))) {
                 return PREFIX + now.generation();

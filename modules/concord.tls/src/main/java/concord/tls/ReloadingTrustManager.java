@@ -6,8 +6,8 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Trusts whom the authorities have signed that are in the file when a handshake begins, by the
-/// rules of the JDK (PKIX). A server's certificate must also name the host that was asked for.
+/// Validates peers by PKIX against the CA file as of the start of each handshake. A server's
+/// certificate must also match the requested host.
 final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
     private final ReloadingFiles files;

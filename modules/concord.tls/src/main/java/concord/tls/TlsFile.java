@@ -2,13 +2,13 @@ package concord.tls;
 
 import java.nio.file.Path;
 
-/// A file that a setting names.
+/// A file configured by a setting.
 ///
-/// @param setting the setting, so that a complaint can say where to look
+/// @param setting the name of the setting, for error messages
 /// @param path the file
 public record TlsFile(String setting, Path path) {
 
-    /// As it stands in a message: `tls.cert /etc/concord/cert.pem`.
+    /// Returns the form used in messages: `tls.cert /etc/concord/cert.pem`.
     @Override
     public String toString() {
         return setting + " " + path;

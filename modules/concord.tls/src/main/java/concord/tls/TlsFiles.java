@@ -3,16 +3,14 @@ package concord.tls;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The files of one side of TLS, all in PEM.
+/// The PEM files of one TLS endpoint.
 ///
-/// @param name what the settings of the files have in common, such as `raft.tls`
-/// @param certificate the certificate, then those between it and its authority; a client may have
-///   none
-/// @param key its private key: PKCS#8, RSA or EC, not encrypted
-/// @param authority who signs the certificates of the other side, one or more; without it a server
-///   does not ask for those, and a client trusts whom Java trusts
-/// @param mutual whether the other side decides by the same authority, so that it has to trust the
-///   certificate here too
+/// @param name the common prefix of their settings, such as `raft.tls`
+/// @param certificate the certificate followed by its intermediates; optional for a client
+/// @param key its private key: unencrypted PKCS#8, RSA or EC
+/// @param authority the CAs trusted for peers; if absent, a server requests no client certificate
+///     and a client uses the JDK's trust store
+/// @param mutual whether peers use the same CAs, which must then trust this certificate too
 public record TlsFiles(
         String name,
         Optional<TlsFile> certificate,
@@ -20,7 +18,7 @@ public record TlsFiles(
         Optional<TlsFile> authority,
         boolean mutual) {
 
-    /// The files of a side that shows a certificate.
+    /// Describes an endpoint that presents a certificate.
     public TlsFiles(
             String name,
             TlsFile certificate,

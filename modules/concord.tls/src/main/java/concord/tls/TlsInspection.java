@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is to be said of the files of one side of TLS, before anybody uses them.
+/// Inspects the TLS files of an endpoint before they are used.
 public final class TlsInspection {
 
     private static final int DNS_NAME = 2;
@@ -27,23 +27,24 @@ public final class TlsInspection {
 
     /// Reads the files.
     ///
-    /// @throws ConcordException.OpenFailed when one cannot be used, or the key is not that of the
-    ///   certificate
+    /// @throws ConcordException.OpenFailed if a file is unusable, or the key does not match the
+    ///     certificate
     public static TlsInspection of(TlsFiles files) {
         return new TlsInspection(TlsMaterial.read(files));
     }
 
-    /// What works here and will not with others: dates, and authorities that do not fit.
+    /// Returns the problems for which peers will reject the certificates: validity dates and
+    /// mismatched CAs.
     public List<String> warnings(Instant now) {
         return material.warnings(now);
     }
 
-    /// When the first of all certificates of the files expires.
+    /// Returns the earliest expiry of any certificate in the files.
     public Instant until() {
         return firstToExpire().getNotAfter().toInstant();
     }
 
-    /// Whom that one is for, as people read it.
+    /// Returns the subject of the certificate that expires first.
     public String nameOfFirst() {
         return TlsMaterial.name(firstToExpire());
     }
@@ -58,12 +59,12 @@ public final class TlsInspection {
                 .orElseThrow();
     }
 
-    /// The names and addresses of the certificate.
+    /// Returns the host names and IP addresses in the certificate.
     public List<String> hosts() {
         return Stream.concat(named(DNS_NAME).stream(), named(ADDRESS).stream()).toList();
     }
 
-    /// Whether whoever connects to that name or address will find it in the certificate.
+    /// Returns whether the certificate is valid for a host name or IP address.
     public boolean covers(String host) {
         Optional<InetAddress> address = CertificatePlan.address(host);
         if (address.isPresent()) {

@@ -19,14 +19,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// What the files say, read at one moment and fitting together.
+/// A consistent snapshot of an endpoint's TLS files.
 ///
-/// @param files which ones
-/// @param chain the certificate, then those between it and its authority; none where there is no
-///   such file
+/// @param files the source files
+/// @param chain the certificate followed by its intermediates; empty if not configured
 /// @param key its private key
-/// @param authorities who is trusted, nobody where there is no such file
-/// @param trust decides by them, and as Java does where there is no such file
+/// @param authorities the trusted CAs; empty if not configured
+/// @param trust the trust manager for those CAs, or the JDK's default if not configured
 record TlsMaterial(
         TlsFiles files,
         List<X509Certificate> chain,
@@ -36,8 +35,8 @@ record TlsMaterial(
 
     /// Reads the files.
     ///
-    /// @throws ConcordException.OpenFailed when one cannot be used, or the key is not that of the
-    ///   certificate
+    /// @throws ConcordException.OpenFailed if a file is unusable, or the key does not match the
+    ///     certificate
     static TlsMaterial read(TlsFiles files) {
         List<X509Certificate> chain = certificates(files.certificate());
         Optional<PrivateKey> key = files.key().map(PemKey::read);
@@ -55,7 +54,7 @@ record TlsMaterial(
         return file.map(PemCertificates::read).orElse(List.of());
     }
 
-    /// Refuses a key that is not that of the certificate.
+    /// Rejects a key that does not match the certificate.
     static void requireFit(
             TlsFile certificateFile, X509Certificate certificate, TlsFile keyFile, PrivateKey key) {
         if (!fits(key, certificate)) {
@@ -70,7 +69,7 @@ record TlsMaterial(
         }
     }
 
-    /// What works here and will not with others, for the log.
+    /// Returns the problems for which peers will reject the certificates.
     List<String> warnings(Instant now) {
         List<String> warnings = new ArrayList<>();
         Stream.concat(chain.stream(), authorities.stream())
@@ -109,7 +108,7 @@ record TlsMaterial(
         }
     }
 
-    /// Whom a certificate is for, as people read it.
+    /// Returns the subject of a certificate for display.
     static String name(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().getName();
     }
@@ -131,14 +130,14 @@ record TlsMaterial(
             signature.update(text);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
-            return false; // another curve, or a size that the other does not have
+            return false; // the curves or key sizes differ
         }
     }
 
     private static X509ExtendedTrustManager trust(
             TlsFiles files, List<X509Certificate> authorities) {
         try {
-            @Nullable KeyStore store = null; // whom Java trusts
+            @Nullable KeyStore store = null; // the JDK's default trust store
             if (files.authority().isPresent()) {
                 store = KeyStore.getInstance("PKCS12");
                 store.load(null, null);

@@ -10,14 +10,14 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/// Walks over the ordered index, while the one writer splits and joins its leaves.
+/// Iterates over the ordered index while the single writer splits and merges leaves.
 public final class OrderedIndexStress {
 
     private OrderedIndexStress() {}
 
     private static final class Item implements Ordered {
 
-        /// Even ones are there all the while.
+        /// Even numbers are present throughout.
         final int number;
 
         Item(int number) {
@@ -38,7 +38,7 @@ public final class OrderedIndexStress {
         return index;
     }
 
-    /// How many even ones a walk meets, or -1 when it is out of order.
+    /// Counts the even items, or returns -1 if the iteration is out of order.
     private static int walk(Iterator<Item> items, int direction) {
         int evens = 0;
         int before = direction > 0 ? -1 : Integer.MAX_VALUE;
@@ -53,7 +53,7 @@ public final class OrderedIndexStress {
         return evens;
     }
 
-    /// A full leaf is split under two walks.
+    /// A full leaf is split during two iterations.
     @JCStressTest
     @State
     @Outcome(id = "64, 64", expect = ACCEPTABLE, desc = "all retained elements, in order")
@@ -76,7 +76,7 @@ public final class OrderedIndexStress {
         }
     }
 
-    /// Two sparse leaves are joined under two walks.
+    /// Two sparse leaves are merged during two iterations.
     @JCStressTest
     @State
     @Outcome(id = "40, 40", expect = ACCEPTABLE, desc = "all retained elements, in order")
@@ -84,7 +84,7 @@ public final class OrderedIndexStress {
     public static class Join {
         private final OrderedIndex<Item> index = evens(40);
 
-        /// Adds so many that there are two leaves, and leaves them as few as do not join.
+        /// Builds two leaves that are just above the merge threshold.
         public Join() {
             for (int i = 0; i < 40; i++) {
                 index.insert(new Item(2 * i + 1));

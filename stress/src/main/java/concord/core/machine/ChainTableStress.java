@@ -12,7 +12,7 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/// Look-ups in the hash table of the keys, while the one writer changes it.
+/// Looks up keys in the hash table while the single writer modifies it.
 public final class ChainTableStress {
 
     private static final int OLD = 4;
@@ -43,7 +43,7 @@ public final class ChainTableStress {
         return chain == null ? 0 : 1;
     }
 
-    /// Every new key splits a bucket; keys that were there before are found all the while.
+    /// Existing keys stay visible while each new key splits a bucket.
     @JCStressTest
     @State
     @Outcome(id = "1, 1", expect = ACCEPTABLE, desc = "found")
@@ -67,7 +67,7 @@ public final class ChainTableStress {
         }
     }
 
-    /// A key that is removed takes no other with it, and what is found is whole.
+    /// Removing a key hides no other key, and entries are safely published.
     @JCStressTest
     @State
     @Outcome(id = "1, [01]", expect = ACCEPTABLE, desc = "the other was found")

@@ -11,14 +11,14 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/// Reading steps and versions, while the one writer adds them.
+/// Reads revision records and versions while the single writer adds them.
 public final class HistoryStress {
 
     private static final StoredKey KEY = StoredKey.of(Key.of("key"));
 
     private HistoryStress() {}
 
-    /// A step is absent or whole, also while the ring grows.
+    /// A revision record is safely published, even while the ring grows.
     @JCStressTest
     @State
     @Outcome(
@@ -31,7 +31,7 @@ public final class HistoryStress {
         private final History history = new History();
         private final Chain chain = new Chain(KEY, Version.absent(0, false, null));
 
-        /// Fills the ring but for one.
+        /// Fills all but one slot of the ring.
         public Ring() {
             for (int revision = 1; revision < FULL; revision++) {
                 history.add(step(revision));
@@ -66,7 +66,7 @@ public final class HistoryStress {
         }
     }
 
-    /// The newest version of a key is whole, and so is what stands behind it.
+    /// The newest version of a key and its predecessors are safely published.
     @JCStressTest
     @State
     @Outcome(
