@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Loads a package index while the process that stores it is killed again and again, and checks
-/// after each start that nothing acknowledged is lost and nothing is damaged.
+/// Loads a package index while repeatedly killing the storing process, and checks after each
+/// restart that no acknowledged write is lost or damaged.
 ///
-/// A sample and three kills, unless `crash-test` says otherwise. `-Dseed=` of an earlier run plans
-/// the same kills; what they meet depends on the machine.
+/// Uses a sample and three kills unless `crash-test` overrides that. `-Dseed=` repeats a kill
+/// schedule; the state that each kill hits depends on the machine.
 @Tag("long")
 class CrashIT {
     private static final long SEED = Long.getLong("seed", System.nanoTime() & 0xffff_ffffL);

@@ -40,7 +40,7 @@ record EmbeddedVictim(Path file, Path data, Path log) implements Victim {
         }
     }
 
-    /// Small snapshots, so that kills meet them and the cutting of the log as well.
+    /// Uses small snapshots, so that kills also hit snapshotting and log truncation.
     private List<String> command() {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

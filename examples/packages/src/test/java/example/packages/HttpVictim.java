@@ -74,7 +74,7 @@ record HttpVictim(Path data, Path log) implements Victim {
         try (Destination destination = new HttpDestination(address)) {
             new Loader(destination, CLIENTS, ledger).load(ledger.documents());
         } catch (CompletionException e) {
-            // A broken connection is what a kill looks like from here; an answer is not.
+            // A kill explains a broken connection, but not an error response.
             if (!(e.getCause() instanceof IOException) || !server.waitFor(10, TimeUnit.SECONDS)) {
                 throw e;
             }

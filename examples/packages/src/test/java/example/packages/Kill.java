@@ -4,8 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The end of a process, by `SIGKILL`: after so many acknowledgements, or so long after its start,
-/// which hits it while it opens.
+/// A scheduled `SIGKILL`: after a number of acknowledgements, or after a delay that hits startup.
 final class Kill {
     private static final int NEVER = Integer.MAX_VALUE;
     private static final int OPENING_MILLIS = 2500;
@@ -58,7 +57,8 @@ final class Kill {
         }
     }
 
-    /// Through its handle: the process itself would close its pipe with what was acknowledged.
+    /// Uses the handle, because `Process.destroyForcibly` would close the pipe with unread
+    /// acknowledgements.
     private static void kill(Process victim) {
         victim.toHandle().destroyForcibly();
     }

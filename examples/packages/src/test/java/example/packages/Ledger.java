@@ -12,12 +12,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
-/// What was acknowledged, kept outside the process that is killed, and checked against what is
-/// there after each start:
+/// Records acknowledgements outside the killed process and checks after each restart that:
 ///
-/// - what was acknowledged is there and equal;
-/// - what was not is absent, or there and equal;
-/// - what was there after one start is there after the next.
+/// - acknowledged documents are present and equal;
+/// - other documents are absent, or present and equal;
+/// - documents present after one restart are present after the next.
 final class Ledger implements Loader.Listener {
     private final List<Document> documents;
     private final Map<String, Document> byKey;
@@ -45,7 +44,7 @@ final class Ledger implements Loader.Listener {
         return acknowledged.size();
     }
 
-    /// Whether the process came so far that all documents were looked for.
+    /// Returns whether the process completed all lookups.
     boolean hasLooked() {
         return looked;
     }
@@ -107,7 +106,7 @@ final class Ledger implements Loader.Listener {
         kill.acknowledged();
     }
 
-    /// All is there, as the last start found it.
+    /// Asserts that the last run found every document.
     void assertComplete() {
         assertEquals(byKey.keySet(), thereNow);
     }

@@ -2,7 +2,7 @@ package example.packages;
 
 import java.io.IOException;
 
-/// What is killed: a process with a durable store, and the load that goes into it.
+/// The process to kill: a durable store under load.
 interface Victim {
 
     /// Starts the process on the data that the last one left, looks at all documents and stores the

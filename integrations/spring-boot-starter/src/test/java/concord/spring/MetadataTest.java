@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/// What editors know of the properties: all settings of a member, and those of the starter.
+/// Checks that the IDE metadata lists all member settings and starter properties.
 class MetadataTest {
 
     private static final Path FILE =

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
-/// What an application's log has of Ratis.
+/// Tests the default log level of Ratis.
 class QuietRatisTest {
 
     /// An application with nothing in it.

@@ -31,7 +31,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/// What an application gets that has the starter and some properties.
+/// Tests the beans that the starter configures for various properties.
 class StarterTest {
 
     private final ApplicationContextRunner application =

@@ -38,7 +38,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is written down, and how it is found again.
+/// Tests recording and querying of operations.
 class AuditTest {
 
     private static final String ROOT = "0123456789abcdef0123456789abcdef";

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A process of its own, on the class path, for what must not be tried in this one.
+/// Runs tasks that need a separate JVM.
 final class Child {
 
     private Child() {}

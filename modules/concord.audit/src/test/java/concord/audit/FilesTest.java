@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Rotation, retention, and where a trail goes on.
+/// Tests rotation, retention and resuming a trail.
 class FilesTest {
 
     @TempDir Path directory;
@@ -112,7 +112,7 @@ class FilesTest {
         assertEquals("audit_2026-03-03.jsonl", names().getFirst());
         assertWhole();
 
-        // What retention has not deleted is missed.
+        // A file removed other than by retention is detected.
         Files.delete(files(directory).getFirst());
         assertFalse(verify(directory).holds());
     }

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A disk that is full, fails or stands still, and what becomes of operations then.
+/// Tests operations while the disk is full, failing or stalled.
 class FullTest {
 
     private static final InstantSource CLOCK = InstantSource.system();

@@ -21,9 +21,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A trail that is many times larger than the memory of who reads it. Every way of reading goes
-/// through lines one after the other in arrays of a fixed size, and a process with 16 MB of heap
-/// reads 256 MB: what is held does not grow with the trail. `-Daudit.bytes=5368709120` reads 5 GiB.
+/// Checks that reading needs bounded memory: a process with 16 MB of heap reads a trail of 256 MB.
+/// `-Daudit.bytes=5368709120` reads 5 GiB.
 class LargeTrailTest {
 
     private static final long BYTES = Long.getLong("audit.bytes", 256L << 20);

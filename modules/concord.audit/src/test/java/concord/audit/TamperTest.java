@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whatever is done to a trail is found, at the first line that is wrong.
+/// Checks that tampering is detected at the first invalid line.
 class TamperTest {
 
     @TempDir Path directory;
@@ -209,8 +209,7 @@ class TamperTest {
                 verdict.fault().orElseThrow().reason().contains("differs from the recorded one"));
     }
 
-    /// Who can write everything can make a whole new trail; who has noted a point of the old one
-    /// finds out.
+    /// Full write access allows forging a whole trail, which only a saved anchor detects.
     @Test
     void aTrailThatIsRewrittenAsAWholeIsFoundByAPointThatWasNoted() throws IOException {
         AuditAnchor noted = verify(directory).last();
@@ -275,7 +274,7 @@ class TamperTest {
         assertEquals("whole", member(Trails.lines(fresh).getFirst(), "found"));
     }
 
-    /// Only the head tells that it was another. A member that starts does not believe the line.
+    /// Only the head reveals the replacement. A starting member must not trust the line.
     @Test
     void aLastLineThatIsExchangedIsFoundAlsoWhenTheMemberGoesOn() throws IOException {
         change(2, lines -> lines.addLast(again(lines.removeLast())));

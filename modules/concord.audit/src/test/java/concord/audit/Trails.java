@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Members in memory that write a trail, and what is in their trails.
+/// Fixtures for in-memory members with audit trails.
 final class Trails {
 
     private Trails() {}

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// One code for every failure, the same on every way in.
+/// Checks that each failure has one error code across all APIs.
 class ConcordExceptionTest {
 
     private static final Map<ConcordException, ErrorCode> CODES =

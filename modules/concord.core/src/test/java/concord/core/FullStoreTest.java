@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What happens when the store holds as much as it may.
+/// Tests a store at its memory limit.
 class FullStoreTest {
 
     private static final long MAX_BYTES = 4 << 20;

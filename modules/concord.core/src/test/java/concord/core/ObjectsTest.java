@@ -83,7 +83,7 @@ class ObjectsTest {
     }
 
     @Test
-    @SuppressWarnings("NullAway") // as whoever calls it without checks does
+    @SuppressWarnings("NullAway") // simulates a caller without null checking
     void aMissingValueIsRefusedWithWhatToDo() {
         Value none = null;
         var refused =

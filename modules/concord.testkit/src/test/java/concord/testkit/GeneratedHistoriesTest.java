@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Histories of an atomic store, as they are and with one answer changed. The search for an order
-/// is exponential, and gives one long history in some hundreds up: so the seed is the same each
-/// time, unless `-Dseed=` gives another.
+/// Checks generated linearizable histories, unchanged and with one response altered. The
+/// exponential search gives up on about one long history in several hundred, so the seed is fixed
+/// unless `-Dseed=` overrides it.
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GeneratedHistoriesTest {
 

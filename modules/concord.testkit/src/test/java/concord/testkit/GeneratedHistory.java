@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/// What clients see of a store that is atomic, simulated: each call takes effect at a moment
-/// between its start and its end, and some answers are lost, of which some take effect much later
-/// or never.
+/// Simulates clients of a linearizable store. Each call takes effect between its start and its end,
+/// except that calls with a lost response may take effect much later or never.
 final class GeneratedHistory {
 
     private record Entry(String value, long revision) {}
@@ -38,9 +37,8 @@ final class GeneratedHistory {
     List<Call> calls(int count) {
         int lost = count > 100 ? 200 : 8;
         long[] free = new long[clients];
-        // What takes effect before the first moment at which any client can begin a call is
-        // settled,
-        // and conditions are taken from there.
+        // Effects before the earliest possible start of a new call are final; conditions are drawn
+        // from them.
         List<Effect> waiting = new ArrayList<>();
         List<Call> made = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -124,7 +122,7 @@ final class GeneratedHistory {
         };
     }
 
-    /// Whether a client can know a revision: it was answered to somebody before now.
+    /// Returns whether any client has observed the entry's revision.
     private boolean isHeardOf(Entry entry) {
         return heardAt.getOrDefault(entry.revision, Long.MAX_VALUE) < now;
     }

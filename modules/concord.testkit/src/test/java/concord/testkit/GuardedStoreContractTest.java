@@ -6,8 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/// The store of somebody who may do everything, held against the contract of every store: the guard
-/// in front of it changes nothing.
+/// Runs the store contract with an admin token, to show that authorization does not alter
+/// behaviour.
 class GuardedStoreContractTest extends ManyCallersContract {
 
     private final Concord concord = Concord.inMemory();

@@ -178,8 +178,7 @@ class LinearizabilityTest {
         return false;
     }
 
-    /// Many calls at once of which most could stand anywhere: hopeless without the memory of what
-    /// was met.
+    /// Many concurrent, mostly commuting calls: intractable without memoization.
     @Test
     void itRemembersWhatItHasMet() {
         List<Call<Asked, Integer>> history = new ArrayList<>();

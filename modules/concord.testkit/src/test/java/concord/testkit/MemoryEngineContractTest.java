@@ -4,7 +4,7 @@ import concord.core.Concord;
 import concord.core.Settings;
 import java.util.List;
 
-/// The in-memory engine, held against the contract of every engine.
+/// Runs the engine contract against the in-memory engine.
 class MemoryEngineContractTest extends EngineContract {
 
     @Override

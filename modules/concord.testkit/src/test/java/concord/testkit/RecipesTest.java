@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The recipes under many hands at once.
+/// Tests the recipes under contention.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RecipesTest {
 
@@ -177,12 +177,12 @@ class RecipesTest {
         assertFalse(store.get("rates/logins/ann").orElseThrow().expiresAt().isEmpty());
     }
 
-    /// The store, but so many calls of a method take effect and are not answered.
+    /// Wraps the store so that some calls take effect but lose their response.
     private Store losingAnswers(String method, AtomicInteger unanswered) {
         return faulty(Store.class, store, method, unanswered, true);
     }
 
-    /// The store, but so many calls of a method of its leases don't reach it.
+    /// Wraps the store so that some lease calls fail before reaching it.
     private Store refusing(String method, AtomicInteger refused) {
         Leases leases = faulty(Leases.class, store.leases(), method, refused, false);
         return (Store)

@@ -196,7 +196,7 @@ class WatchCheckTest {
         assertTrue(findings.isClean(), findings::toString);
     }
 
-    /// Even if somebody has asked for it: at that revision somebody else has written.
+    /// Even a requested write is invalid at a revision that belongs to another call.
     @Test
     void aRevisionHasNothingThatItsWriterDidNotWrite() {
         wrong("which was not written by", log("w", 1, batch(1, put("a", "1"), put("b", "5"))));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What the authority makes is what the JDK and OpenSSL take for certificates.
+/// Checks that the JDK and OpenSSL accept the issued certificates.
 class AuthorityTest {
 
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Files that cannot be used are refused, and told which, why and what to do.
+/// Checks that the error for an unusable file names the file, the reason and the remedy.
 class TlsFilesTest {
 
     private static final Instant FROM = Instant.parse("2020-01-01T00:00:00Z");

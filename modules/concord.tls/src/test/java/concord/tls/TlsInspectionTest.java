@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is said of files without using them.
+/// Tests the offline inspection of TLS files.
 class TlsInspectionTest {
 
     private static final Instant FROM = Instant.parse("2020-01-01T00:00:00Z");

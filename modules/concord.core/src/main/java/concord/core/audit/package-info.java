@@ -1,3 +1,3 @@
-/// What a member was asked, by whom and with what result, as it has written it down: the audit
-/// trail, for those who read it. What writes it plugs in as an observer.
+/// The API for querying and verifying a member's audit trail; start with
+/// [concord.core.audit.AuditTrail]. The writer plugs in as an observer.
 package concord.core.audit;

@@ -1,2 +1,3 @@
-/// Who may do what: tokens, their roles, and what those grant.
+/// Authentication and authorization. A [concord.core.auth.Token] has roles, and each
+/// [concord.core.auth.AccessRole] grants permissions on key prefixes.
 package concord.core.auth;

@@ -32,13 +32,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// A directory of backups. Files appear in it whole and durable, and none replaces another.
+/// A directory of backups. Files appear atomically and durably, and are never overwritten.
 ///
-/// A file is written under a temporary name that is made of its own, so that two who write in the
-/// same second, in one process or in two, do not take the same. Its owner alone may read it: who
-/// reads a backup reads every key.
+/// A file's temporary name derives from its final name, so concurrent writers in the same second,
+/// even in different processes, cannot choose the same one. Files are readable only by their owner,
+/// because a backup exposes every key.
 ///
-/// @param path where it is; made when something is to be written
+/// @param path the directory, created on the first write
 public record BackupDirectory(Path path) {
 
     private static final DateTimeFormatter TIME =
@@ -46,15 +46,14 @@ public record BackupDirectory(Path path) {
     private static final Pattern NAME = Pattern.compile("concord_backup_\\d{8}T\\d{6}Z\\.backup");
     private static final String TEMPORARY = ".tmp";
 
-    /// What [#keep] and [#temporary] call their files, and nobody else in a directory that others
-    /// may use too.
+    /// Matches only the files of [#keep] and [#temporary], since the directory may be shared.
     private static final Pattern TEMPORARY_NAME =
             Pattern.compile("(" + NAME + "|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})\\.tmp");
 
     private static final Duration TEMPORARY_AGE = Duration.ofDays(1);
     private static final int BUFFER = 1 << 16;
 
-    /// Something that writes a file and says what it is.
+    /// Writes a backup and returns its metadata.
     @FunctionalInterface
     public interface Source {
 
@@ -62,9 +61,9 @@ public record BackupDirectory(Path path) {
         BackupFormat.Whole writeTo(OutputStream target) throws IOException;
     }
 
-    /// Keeps a backup that is written now.
+    /// Writes and stores a new backup.
     ///
-    /// @param now what its name says; one of the next seconds where that is taken
+    /// @param now the timestamp for its name, advanced to a free second if taken
     public Backup keep(Instant now, Source source) {
         Instant second = now.truncatedTo(ChronoUnit.SECONDS);
         try {
@@ -82,11 +81,10 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// Keeps a backup that somebody else writes, who knows when it was made. It gets the name of
-    /// one of the next seconds where that is taken. A process that is told to end meanwhile leaves
-    /// nothing behind.
+    /// Stores a backup created elsewhere, named by its own timestamp or the next free second. A JVM
+    /// shutdown leaves no partial file.
     ///
-    /// @param source writes it and says what it is
+    /// @param source writes the backup and returns its metadata
     public Backup receive(Function<OutputStream, Backup> source) {
         try {
             return temporarily(temporary -> {
@@ -113,7 +111,7 @@ public record BackupDirectory(Path path) {
         Instant second = backup.createdAt().truncatedTo(ChronoUnit.SECONDS);
         while (true) {
             try {
-                Files.move(temporary, path.resolve(name)); // which replaces nothing
+                Files.move(temporary, path.resolve(name)); // never overwrites
                 return backup.named(name);
             } catch (FileAlreadyExistsException e) {
                 second = second.plusSeconds(1);
@@ -122,8 +120,7 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// A file that is deleted when the process is told to end while it is written: what comes after
-    /// is not executed then.
+    /// Deletes a partial file on JVM shutdown, when `finally` blocks may not run.
     private static final class Unfinished implements AutoCloseable {
 
         private final Thread hook;
@@ -133,7 +130,7 @@ public record BackupDirectory(Path path) {
             try {
                 Runtime.getRuntime().addShutdownHook(hook);
             } catch (IllegalStateException e) {
-                // The process ends.
+                // The JVM is shutting down.
             }
         }
 
@@ -142,7 +139,7 @@ public record BackupDirectory(Path path) {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
-                // The process ends, and it is deleted.
+                // The JVM is shutting down, and the hook deletes the file.
             }
         }
     }
@@ -153,7 +150,7 @@ public record BackupDirectory(Path path) {
         } catch (FileAlreadyExistsException e) {
             return false;
         }
-        // Whoever made the file before has given its temporary name free only afterwards.
+        // An earlier writer releases the temporary name only once the final file exists.
         if (Files.exists(file)) {
             Files.delete(temporary);
             return false;
@@ -188,7 +185,7 @@ public record BackupDirectory(Path path) {
             try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
                 channel.force(true);
             } catch (IOException e) {
-                // Windows opens no directory; it needs none of this.
+                // Windows cannot open a directory and does not need the sync.
             }
         } else {
             try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
@@ -197,7 +194,7 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// Writes a file beside the kept ones, which is deleted when it is closed.
+    /// Writes a temporary backup, which is deleted on close.
     public Written write(Source source) {
         try {
             Path temporary = temporary();
@@ -213,11 +210,11 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// A file that is not kept.
+    /// A temporary backup.
     ///
-    /// @param whole what it is
-    /// @param file where it is
-    /// @param stream reads it
+    /// @param whole its metadata
+    /// @param file its path
+    /// @param stream its content
     public record Written(BackupFormat.Whole whole, Path file, InputStream stream)
             implements AutoCloseable {
 
@@ -231,7 +228,7 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// Copies a stream to a file beside the kept ones, lets it be used, and deletes it.
+    /// Spools a stream to a temporary file, verifies it, passes it to `use` and deletes it.
     public <T> T borrow(InputStream source, Use<T> use) {
         try {
             return temporarily(temporary -> {
@@ -245,11 +242,11 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// What is done with a file.
+    /// An action on a verified backup file.
     @FunctionalInterface
     public interface Use<T> {
 
-        /// Uses the file, which is whole.
+        /// Runs the action.
         T of(Path file, BackupFormat.Whole whole) throws IOException;
     }
 
@@ -258,7 +255,7 @@ public record BackupDirectory(Path path) {
         T apply(Path file) throws IOException;
     }
 
-    /// Lets a new file beside the kept ones be written, and deletes it, unless it was moved.
+    /// Runs `work` on a new temporary file, then deletes the file unless it was moved.
     private <T> T temporarily(OnFile<T> work) throws IOException {
         Path temporary = temporary();
         try {
@@ -268,21 +265,21 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// A new file beside the kept ones, of a name that nobody else has.
+    /// Creates a uniquely named temporary file in the directory.
     private Path temporary() throws IOException {
         Files.createDirectories(path);
         return Files.createFile(path.resolve(UUID.randomUUID() + TEMPORARY), OwnerOnly.in(path));
     }
 
-    /// The name of a backup that was made then.
+    /// Returns the file name for a creation time.
     public static String name(Instant time) {
         return "concord_backup_" + TIME.format(time) + ".backup";
     }
 
-    /// The file of a kept backup.
+    /// Resolves a stored backup.
     ///
-    /// @throws ConcordException.InvalidRequest when the name is none of a backup
-    /// @throws ConcordException.NotFound when there is none
+    /// @throws ConcordException.InvalidRequest if the name is malformed
+    /// @throws ConcordException.NotFound if there is no such backup
     public Path find(String name) {
         Path file = path.resolve(checked(name));
         if (!Files.isRegularFile(file)) {
@@ -302,18 +299,18 @@ public record BackupDirectory(Path path) {
         return name;
     }
 
-    /// Reads all of a file and checks its sums.
+    /// Verifies the checksums of a backup file.
     ///
-    /// @throws ConcordException.InvalidRequest when it is damaged
+    /// @throws ConcordException.InvalidRequest if it is damaged
     public static BackupFormat.Whole check(Path file) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             return check(in);
         }
     }
 
-    /// Reads all of a stream and checks the sums of the backup that it is.
+    /// Verifies the checksums of a backup stream.
     ///
-    /// @throws ConcordException.InvalidRequest when it is damaged
+    /// @throws ConcordException.InvalidRequest if it is damaged
     public static BackupFormat.Whole check(InputStream file) throws IOException {
         try {
             return BackupFormat.check(file);
@@ -323,7 +320,7 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /// What is kept, the newest first.
+    /// Lists the stored backups, newest first.
     public List<Backup> list() {
         List<Backup> found = new ArrayList<>();
         eachFile(NAME, file -> found.add(look(file, file.getFileName().toString())));
@@ -336,8 +333,8 @@ public record BackupDirectory(Path path) {
         void at(Path file) throws IOException;
     }
 
-    /// Looks at each file of such a name. Others delete files meanwhile, on storage that members
-    /// share: one that is gone is none.
+    /// Visits the matching files, skipping those that another member deletes concurrently on shared
+    /// storage.
     private void eachFile(Pattern name, Look look) {
         if (!Files.isDirectory(path)) {
             return;
@@ -349,7 +346,7 @@ public record BackupDirectory(Path path) {
                     try {
                         look.at(file);
                     } catch (NoSuchFileException e) {
-                        // It was deleted in this moment.
+                        // Deleted concurrently.
                     }
                 }
             }
@@ -380,17 +377,17 @@ public record BackupDirectory(Path path) {
                 problem);
     }
 
-    /// The backups of a cluster that can be used, the newest first.
+    /// Lists a cluster's readable backups, newest first.
     public List<Backup> list(String cluster) {
         return list().stream()
                 .filter(backup -> backup.problem().isEmpty() && backup.cluster().equals(cluster))
                 .toList();
     }
 
-    /// Deletes what a cluster has that is neither among its newest nor young enough, and what
-    /// writers that were killed have left.
+    /// Applies the retention policy to a cluster's backups and removes temporary files left by
+    /// killed writers.
     ///
-    /// @return the backups that were deleted
+    /// @return the deleted backups
     public List<Backup> cleanup(String cluster, int keepCount, Duration keepAge, Instant now) {
         List<Backup> old =
                 list(cluster).stream()

@@ -14,14 +14,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// On the leader: makes a backup when its newest is older than the interval, and then deletes old
-/// ones. A member that comes to lead makes its first one at once where it keeps none.
+/// Runs scheduled backups on the leader: creates one when the newest is older than the interval,
+/// then applies retention. A new leader without a backup creates one immediately.
 public final class BackupSchedule implements AutoCloseable {
 
-    /// How long it sleeps at most: clocks jump, and leaders change.
+    /// Bounds each sleep, because clocks jump and leaders change.
     private static final long LONGEST_SLEEP_MILLIS = 1_000;
 
-    /// How long it waits after one that failed.
+    /// The delay after a failed backup.
     private static final long PAUSE_MILLIS = 30_000;
 
     private final LocalBackups backups;
@@ -32,7 +32,7 @@ public final class BackupSchedule implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final @Nullable Thread thread;
 
-    /// Starts, where the settings have an interval.
+    /// Starts the schedule if an interval is configured.
     public BackupSchedule(
             LocalBackups backups,
             Engine engine,
@@ -68,7 +68,7 @@ public final class BackupSchedule implements AutoCloseable {
                     due = backups.create().createdAt().plus(interval);
                     var _ = backups.cleanup();
                 }
-            } catch (RuntimeException e) { // a bug must not end the schedule unheard
+            } catch (RuntimeException e) { // a bug must not silently end the schedule
                 if (closed.getCount() > 0) {
                     observer.on(new Event.BackupFailed(settings.get(Settings.NODE_ID), e));
                 }
@@ -77,8 +77,8 @@ public final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /// When the newest one of the cluster that can be used was made. One of the future, by another
-    /// clock, is no reason to make none until then.
+    /// Returns the creation time of the cluster's newest readable backup. Future timestamps from
+    /// skewed clocks are ignored, so they cannot suspend the schedule.
     private Instant newest() {
         Instant now = clock.instant();
         return backups.own().stream()
@@ -97,7 +97,7 @@ public final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /// Stops; a backup under way is given up.
+    /// Stops the schedule and aborts a running backup.
     @Override
     public void close() {
         closed.countDown();

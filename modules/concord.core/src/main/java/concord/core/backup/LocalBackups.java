@@ -29,7 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// The backups of the member of this process.
+/// The backups of the local member.
 public final class LocalBackups implements Backups {
 
     private static final Duration LONGEST_KEPT = Duration.ofDays(36_500);
@@ -124,8 +124,8 @@ public final class LocalBackups implements Backups {
         return backup;
     }
 
-    /// The state with all that was acknowledged by now: a barrier, and an entry of the log behind
-    /// which it is taken.
+    /// Captures a state that includes all acknowledged writes: passes a read barrier, then appends
+    /// a log entry after which the image is taken.
     private BackupImage image() {
         calls.awaitBarrier(context.reading(Consistency.STRONG));
         CompletableFuture<BackupImage> asked = machine.backup();
@@ -156,7 +156,7 @@ public final class LocalBackups implements Backups {
         return directory.list();
     }
 
-    /// Those of the cluster that can be used, the newest first.
+    /// Returns this cluster's readable backups, newest first.
     List<Backup> own() {
         return directory.list(settings.get(Settings.CLUSTER_NAME));
     }
@@ -202,7 +202,7 @@ public final class LocalBackups implements Backups {
         }
     }
 
-    /// Keeps a copy until it is checked to its end: nothing is proposed before.
+    /// Spools the stream to disk, so that nothing is proposed until it is fully verified.
     @Override
     public Restored restore(InputStream file) {
         return directory.borrow(file, (copy, whole) -> restore(copy, named(whole)));
@@ -210,7 +210,7 @@ public final class LocalBackups implements Backups {
 
     private Restored restore(Path file, Backup backup) throws IOException {
         long start = System.nanoTime();
-        // Half, because the state that it replaces goes.
+        // Only half is charged, because the replaced state is freed.
         requireRoom((backup.bytes() + backup.keys() * StoreMachine.KEY_BYTES) / 2);
         Reply.Counted done;
         try (InputStream in = Files.newInputStream(file)) {
@@ -227,7 +227,7 @@ public final class LocalBackups implements Backups {
         return new Restored(done.revision(), done.count(), backup);
     }
 
-    /// @throws ConcordException.Overloaded when the store may not hold so much more
+    /// @throws ConcordException.Overloaded if this would exceed the store's memory limit
     private void requireRoom(long bytes) {
         MemoryBounds bounds = calls.engine().bounds(MemoryBounds.of(settings));
         bounds.check(machine.heldBytes(bounds.historyBytes()), bytes);

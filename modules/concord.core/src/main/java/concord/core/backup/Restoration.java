@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Brings a backup's file through the log, piece by piece, and lets the last entry replace the
-/// state. One piece is under way at a time, so that other writes find room between them.
+/// Replicates a backup through the log in chunks; a final entry replaces the state. Only one chunk
+/// is in flight at a time, so other writes can interleave.
 final class Restoration {
 
     /// Small enough to hold other writes up for a few milliseconds only.
@@ -19,7 +19,7 @@ final class Restoration {
 
     private static final int LEVEL = 1;
 
-    /// As long as a restore that nobody carries on is remembered.
+    /// Matches the time after which members discard an abandoned restore.
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /// The last entry builds the whole state, on every member.
@@ -31,7 +31,7 @@ final class Restoration {
     private final long size;
     private final long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 
-    /// @param size of the file
+    /// @param size the file size
     Restoration(Calls calls, long size) {
         this.calls = calls;
         this.size = size;
@@ -68,13 +68,13 @@ final class Restoration {
         }
     }
 
-    /// Lets the members forget the pieces at once, if they can be told.
+    /// Asks the members to discard the chunks now, on a best-effort basis.
     private void abort(Throwable why) {
-        boolean interrupted = Thread.interrupted(); // it is to be told all the same
+        boolean interrupted = Thread.interrupted(); // send the abort even if interrupted
         try {
             var _ = calls.write(new RestoreCommand.Abort(id), reply -> reply, ABORT_PATIENCE);
         } catch (RuntimeException e) {
-            why.addSuppressed(e); // they forget them by themselves
+            why.addSuppressed(e); // the chunks will expire
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -6,13 +6,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// How files are made that hold secrets: their owner alone reads and writes them, whatever the
-/// umask is.
+/// File permissions for secrets: read and write for the owner only, regardless of the umask.
 public final class OwnerOnly {
 
     private OwnerOnly() {}
 
-    /// What a new file in a directory is made with; nothing where files have no POSIX permissions.
+    /// Returns the attributes for a new file in a directory; empty without POSIX permissions.
     public static FileAttribute<?>[] in(Path directory) throws IOException {
         return Files.getFileStore(directory).supportsFileAttributeView("posix")
                 ? new FileAttribute<?>[] {

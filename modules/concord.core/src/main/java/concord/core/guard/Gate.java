@@ -11,17 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Knows which tokens are valid. It looks into the member's state at every question, so that a
-/// token is invalid from the moment the member has applied that it is revoked.
+/// Validates tokens. Every check consults the member's current state, so a revocation takes effect
+/// as soon as the member applies it.
 ///
-/// Watches wait for days and ask nothing meanwhile: they are told when tokens or roles change.
+/// Watches can be idle for days, so they are rechecked whenever tokens or roles change.
 public final class Gate {
 
     private final StoreMachine machine;
     private final Supplier<Instant> clock;
     private final Set<GuardedWatcher> watchers = ConcurrentHashMap.newKeySet();
 
-    /// What the watchers know of; on the thread that applies.
+    /// The table that watchers were last checked against. Apply thread only.
     private AccessTable told;
 
     /// @param clock log time
@@ -32,14 +32,14 @@ public final class Gate {
         machine.onApplied(this::applied);
     }
 
-    /// All tokens and roles, as they are now.
+    /// Returns the current tokens and roles.
     AccessTable table() {
         return machine.access();
     }
 
-    /// What a token is allowed by a table.
+    /// Looks up a token and its grants.
     ///
-    /// @throws ConcordException.Unauthorized when it is not in there
+    /// @throws ConcordException.Unauthorized if the token is unknown
     Known known(AccessTable table, TokenHash hash) {
         @Nullable Known known = table.token(hash);
         if (known == null) {

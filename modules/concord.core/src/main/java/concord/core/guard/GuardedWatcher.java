@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A watcher that ends when its caller may no longer read what it brings.
+/// A watcher that ends when its caller loses read permission.
 final class GuardedWatcher implements Watcher {
 
     private final Caller caller;
     private final Range range;
     private final Watcher watcher;
 
-    /// Why it has ended, when that was not by its own will.
+    /// The authorization failure that ended the watch, if any.
     private volatile @Nullable ConcordException ended;
 
     private GuardedWatcher(Caller caller, Range range, Watcher watcher) {
@@ -30,12 +30,12 @@ final class GuardedWatcher implements Watcher {
         caller.require(Permission.READ, range);
         GuardedWatcher guarded = new GuardedWatcher(caller, range, watch.get());
         caller.gate().add(guarded);
-        // What has changed before it was added, it is not told.
+        // Permissions may have changed before the watcher was registered.
         guarded.checkAgain();
         return guarded;
     }
 
-    /// Ends, when the caller may no longer read; on any thread.
+    /// Ends the watch if the caller has lost read permission. Thread-safe.
     void checkAgain() {
         try {
             caller.require(Permission.READ, range);
@@ -68,7 +68,7 @@ final class GuardedWatcher implements Watcher {
             ConcordException why = ended;
             throw why == null ? e : why;
         }
-        // Changes are brought only to somebody who may read them at that moment.
+        // Authorize again at the time of delivery.
         caller.require(Permission.READ, range);
         return result;
     }

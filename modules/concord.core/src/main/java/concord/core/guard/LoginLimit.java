@@ -8,33 +8,32 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;
 
-/// Slows down whoever shows tokens that are not known: after a burst, one attempt a second is
-/// looked into, by address. Who shows a token that counts is never asked for here, so nobody is
-/// held up by a neighbour behind the same address.
+/// Throttles failed authentication per address: a burst, then one attempt per second. Valid tokens
+/// bypass the limit, so clients that share an address cannot lock each other out.
 ///
-/// The addresses of one IPv6 network are one, because whoever has one of them has them all.
+/// An IPv6 /64 counts as one address, because one host typically controls all of it.
 public final class LoginLimit {
 
-    /// How many attempts an address has at once.
+    /// The burst size per address.
     public static final int BURST = 10;
 
     private static final int IPV6_NETWORK_BYTES = 8;
 
     private final Pace pace;
 
-    /// @param nanoTime a clock that only goes forward
+    /// @param nanoTime a monotonic clock
     public LoginLimit(LongSupplier nanoTime) {
         this.pace = new Pace(BURST, 1, nanoTime);
     }
 
-    /// Takes an attempt of an address.
+    /// Takes a permit for an address.
     ///
-    /// @return whether it had one left
+    /// @return whether one was available
     public boolean take(SocketAddress remote) {
         return pace.take(address(remote));
     }
 
-    /// An address for people, and what counts as one.
+    /// Returns the rate-limiting key of an address in readable form.
     static String address(SocketAddress remote) {
         InetAddress address = remote instanceof InetSocketAddress inet ? inet.getAddress() : null;
         if (address instanceof Inet6Address) {

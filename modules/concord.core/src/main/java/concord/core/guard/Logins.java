@@ -12,15 +12,15 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
 
-/// Lets callers in that show a valid token, and tells of the others.
+/// Authenticates callers and reports failures.
 ///
 /// @param node the member's name
-/// @param calls wait for what the leader knows
-/// @param context how long they may take
-/// @param gate knows which tokens are valid
-/// @param limit slows down callers without a valid one
-/// @param rate slows down those that have one
-/// @param observer hears of the former
+/// @param calls provides the read barrier for catching up with the leader
+/// @param context the timeout for that barrier
+/// @param gate validates tokens
+/// @param limit throttles unauthenticated callers
+/// @param rate throttles authenticated callers
+/// @param observer receives authentication failures
 public record Logins(
         String node,
         Calls calls,
@@ -30,26 +30,26 @@ public record Logins(
         TokenRate rate,
         Observer observer) {
 
-    /// The caller that has a token.
+    /// Resolves a secret to a caller.
     ///
-    /// @throws ConcordException.Unauthorized when it is not valid
+    /// @throws ConcordException.Unauthorized if the token is invalid
     public Caller as(String secret) {
         return valid(new Caller(gate, TokenHash.of(secret)));
     }
 
     private Caller valid(Caller caller) {
         if (!caller.isValid()) {
-            // It may have been made a moment ago, through a member that is ahead of this one.
+            // The token may have just been created through a member that is ahead of this one.
             calls.awaitBarrier(context.reading(Consistency.LEADER));
             caller.requireValid();
         }
         return caller;
     }
 
-    /// A caller from outside. Its call is not yet counted.
+    /// Authenticates a remote caller, without charging its token's rate limit.
     ///
-    /// @throws ConcordException.Unauthorized when it shows no token, or an invalid one
-    /// @throws ConcordException.Overloaded when it has done so too often
+    /// @throws ConcordException.Unauthorized if the token is missing or invalid
+    /// @throws ConcordException.Overloaded if the address has failed too often
     public Caller admit(Optional<String> secret, SocketAddress remote) {
         Optional<Caller> caller = secret.map(it -> new Caller(gate, TokenHash.of(it)));
         if (caller.isPresent() && caller.get().isValid()) {
@@ -70,9 +70,9 @@ public record Logins(
         }
     }
 
-    /// Counts a call of somebody who was let in.
+    /// Charges a call to a token's rate limit.
     ///
-    /// @throws ConcordException.Overloaded when he calls more often than a token may
+    /// @throws ConcordException.Overloaded if the limit is exceeded
     public void count(Token token) {
         rate.take(token);
     }

@@ -5,18 +5,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// So many times at once, and then so many a second, for each of many names: the generic cell rate
-/// algorithm (ITU-T I.371), which needs one number a name.
+/// A per-name rate limiter with bursts. It uses the generic cell rate algorithm (ITU-T I.371),
+/// which stores one number per name.
 final class Pace {
 
-    /// How many names are remembered; the one that was quiet longest is forgotten.
+    /// The maximum number of names; the least recently used is evicted.
     private static final int NAMES_MAX = 10_000;
 
     private final int burst;
     private final long nanosEach;
     private final LongSupplier nanoTime;
 
-    /// When a name has all of its times back, in the order of the last ones.
+    /// The time at which each name's full burst is available again, in access order.
     private final Map<String, Long> fullAt =
             new LinkedHashMap<>(16, 0.75f, true) {
                 @Override
@@ -25,18 +25,18 @@ final class Pace {
                 }
             };
 
-    /// @param burst how many at once
-    /// @param perSecond how many a second after that
-    /// @param nanoTime a clock that only goes forward
+    /// @param burst the burst size
+    /// @param perSecond the sustained rate
+    /// @param nanoTime a monotonic clock
     Pace(int burst, int perSecond, LongSupplier nanoTime) {
         this.burst = burst;
         this.nanosEach = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.nanoTime = nanoTime;
     }
 
-    /// Takes one of a name's times.
+    /// Takes a permit for a name.
     ///
-    /// @return whether it had one left
+    /// @return whether one was available
     synchronized boolean take(String name) {
         long now = nanoTime.getAsLong();
         Long known = fullAt.get(name);

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Makes the first token of a cluster, as long as there is none of an admin. Every member tries
-/// while it leads, and the state machine accepts one: so a cluster has one root token.
+/// Creates the root token if the cluster has no admin token. Each member tries while it is leader,
+/// and the state machine accepts only the first attempt.
 public final class RootToken implements AutoCloseable {
 
     private static final Pattern ALLOWED = Pattern.compile("[\\x21-\\x7e]{32,256}");
@@ -33,16 +33,16 @@ public final class RootToken implements AutoCloseable {
     private final Observer observer;
     private final Thread thread;
 
-    /// Begins to try.
+    /// Starts trying in the background.
     ///
     /// @param node the member's name
-    /// @param machine says whether there is an admin
-    /// @param engine says who leads
-    /// @param tokens where it is made
-    /// @param context how long that may take
-    /// @param given the token that the operator has chosen, which was checked
-    /// @param file where it is written when he has not; nothing is made then without one
-    /// @param observer hears of it
+    /// @param machine reports whether an admin exists
+    /// @param engine reports leadership
+    /// @param tokens creates the token
+    /// @param context the timeout for that
+    /// @param given the validated secret that the operator supplied, if any
+    /// @param file receives a generated secret; required unless one is supplied
+    /// @param observer receives the outcome
     public RootToken(
             String node,
             StoreMachine machine,
@@ -63,9 +63,9 @@ public final class RootToken implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("concord-root-token").start(this::run);
     }
 
-    /// Refuses a token that the operator has chosen and somebody might guess.
+    /// Validates the length and characters of an operator-supplied secret.
     ///
-    /// @throws ConcordException.OpenFailed when it is one
+    /// @throws ConcordException.OpenFailed if it is invalid
     public static void check(String secret) {
         if (!ALLOWED.matcher(secret).matches()) {
             throw new ConcordException.OpenFailed(
@@ -90,14 +90,14 @@ public final class RootToken implements AutoCloseable {
                 observer.on(new Event.RootTokenIgnored(node));
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // it is closed
+            Thread.currentThread().interrupt(); // interrupted by close()
         } catch (RuntimeException e) {
             observer.on(new Event.RootTokenFailed(node, e));
         }
     }
 
-    /// Whether there is an admin, in a state that is not behind: an older one may have had another
-    /// admin, and what this member has prepared since would be taken for another member's.
+    /// Returns whether an admin exists in up-to-date state. Stale state could show a former admin,
+    /// and this member would then discard its prepared secret as having lost the race.
     private boolean hasAdmin() {
         if (!machine.access().hasAdmin()) {
             return false;
@@ -120,7 +120,7 @@ public final class RootToken implements AutoCloseable {
                     "CONCORD_ROOT_TOKEN is not set, and an in-memory store has no directory to"
                             + " write a root token to");
         }
-        // The file is durable before the token counts: a crash between loses no token.
+        // Persist the secret before the token becomes valid, so a crash cannot lose it.
         String secret = given.orElseGet(() -> file.orElseThrow().prepared(LocalTokens::newSecret));
         var command =
                 new AccessCommand.CreateToken(
@@ -132,7 +132,7 @@ public final class RootToken implements AutoCloseable {
         } catch (ConcordException.Unavailable
                 | ConcordException.Timeout
                 | ConcordException.Overloaded e) {
-            Thread.sleep(PAUSE); // whether it counts shows in the state
+            Thread.sleep(PAUSE); // the state will show whether the token was created
             return;
         }
         if (given.isEmpty()) {

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// The file of the root token, which its owner alone may read. It has another name until the token
-/// counts, so that what stands in `root-token` has been right at least once.
+/// The root token file, readable only by its owner. It has a temporary name until the token is
+/// committed, so `root-token` never holds a secret that was never valid.
 ///
 /// @param directory the member's data directory
 public record RootTokenFile(Path directory) {
 
-    /// Where the token stands.
+    /// Returns the final path of the file.
     public Path path() {
         return directory.resolve("root-token");
     }
@@ -29,7 +29,7 @@ public record RootTokenFile(Path directory) {
         return directory.resolve("root-token.new");
     }
 
-    /// The token that is to count: the one that an earlier try has written, or a new one.
+    /// Returns the secret of an earlier attempt, or writes a new one.
     String prepared(Supplier<String> secret) {
         try {
             if (Files.exists(next())) {
@@ -37,7 +37,7 @@ public record RootTokenFile(Path directory) {
                 if (!written.isEmpty()) {
                     return written;
                 }
-                Files.delete(next()); // a crash was faster than the write
+                Files.delete(next()); // left empty by a crash
             }
             String made = secret.get();
             write(made);
@@ -61,7 +61,7 @@ public record RootTokenFile(Path directory) {
         }
     }
 
-    /// Gives the file its name when its token counts, and removes it when another member's does.
+    /// Renames the file if its token is valid, or deletes it if another member's token won.
     void settle(Predicate<String> counts) {
         try {
             if (!Files.exists(next())) {

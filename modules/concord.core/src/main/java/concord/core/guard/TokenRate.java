@@ -6,15 +6,15 @@ import concord.core.auth.Token;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// How often a token may call this member, by `limits.token-rate`: a second's worth at once, and
-/// then so many a second. A client that runs wild slows down itself and nobody else.
+/// Enforces `limits.token-rate` on this member, with a burst of one second's calls. A runaway
+/// client throttles only its own token.
 public final class TokenRate {
 
     private final int perSecond;
     private final Optional<Pace> pace;
 
-    /// @param perSecond calls a second, 0 for as many as come
-    /// @param nanoTime a clock that only goes forward
+    /// @param perSecond the calls per second, or 0 for unlimited
+    /// @param nanoTime a monotonic clock
     public TokenRate(int perSecond, LongSupplier nanoTime) {
         this.perSecond = perSecond;
         this.pace =

@@ -1,3 +1,3 @@
-/// Holds what is asked for with a token against what the token may do. The one place for every way
-/// in: whoever comes from outside gets nothing but what is in here.
+/// Authenticates tokens and authorizes their requests. Remote calls from every API pass through
+/// this package.
 package concord.core.guard;

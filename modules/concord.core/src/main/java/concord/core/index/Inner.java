@@ -4,12 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
-/// Nodes in order, with a separator between each two: a node has the keys from the separator before
-/// it on, up to and without the one behind it. Only which node is at a place may be changed, to one
-/// of the same keys or a few more or less; anything else makes another.
+/// An inner node. A child covers the keys from the preceding separator, inclusive, to the following
+/// one, exclusive. Only child references are updated in place; any structural change creates a new
+/// node.
 final class Inner extends Node {
 
-    /// The most children of a node.
+    /// The maximum number of children.
     static final int MAX = 64;
 
     private static final VarHandle CHILD = MethodHandles.arrayElementVarHandle(Node[].class);
@@ -42,7 +42,7 @@ final class Inner extends Node {
         return children.length;
     }
 
-    /// The place of the child that has a key, or would.
+    /// Returns the index of the child that covers a key.
     int childOf(byte[] key) {
         return position(key, true);
     }
@@ -55,7 +55,7 @@ final class Inner extends Node {
         CHILD.setRelease(children, index, node);
     }
 
-    /// Two nodes and their separator in the place of one.
+    /// Returns a copy with one child replaced by two and their separator.
     Inner split(int index, Node left, byte[] separator, Node right) {
         byte[][] keys = new byte[separators.length + 1][];
         System.arraycopy(separators, 0, keys, 0, index);
@@ -69,7 +69,8 @@ final class Inner extends Node {
         return of(keys, nodes);
     }
 
-    /// All nodes but one; the one before it gets its keys, or the one behind the first.
+    /// Returns a copy without one child. Its key range goes to the left sibling, or to the right
+    /// sibling if it was first.
     Inner without(int index) {
         byte[][] keys = new byte[separators.length - 1][];
         int gone = Math.max(0, index - 1);
@@ -81,14 +82,14 @@ final class Inner extends Node {
         return of(keys, nodes);
     }
 
-    /// One node in the place of two.
+    /// Returns a copy with two adjacent children replaced by one.
     Inner joined(int index, Node node) {
         Inner less = without(index + 1);
         less.child(index, node);
         return less;
     }
 
-    /// The children of both, with the separator that stood between them.
+    /// Merges this node with its right sibling.
     Inner joined(byte[] separator, Inner next) {
         byte[][] keys = Arrays.copyOf(separators, separators.length + 1 + next.separators.length);
         keys[separators.length] = separator;
@@ -98,7 +99,7 @@ final class Inner extends Node {
         return of(keys, nodes);
     }
 
-    /// The children from one place to another.
+    /// Returns a node with a slice of the children.
     Inner part(int from, int to) {
         return of(
                 Arrays.copyOfRange(separators, from, to - 1),

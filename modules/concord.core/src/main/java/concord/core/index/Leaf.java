@@ -2,13 +2,13 @@ package concord.core.index;
 
 import java.util.Arrays;
 
-/// Elements in order. Never changed: an insertion makes another.
+/// An immutable leaf of sorted elements.
 final class Leaf<T extends Ordered> extends Node {
 
-    /// The most elements of a leaf.
+    /// The maximum number of elements.
     static final int MAX = 64;
 
-    /// A part of a leaf that still differs in this many bits has bytes enough in its heads.
+    /// The heads of a slice are recomputed once they share this many leading bits.
     private static final int WORN_BITS = Integer.SIZE;
 
     private final Object[] elements;
@@ -41,7 +41,7 @@ final class Leaf<T extends Ordered> extends Node {
         return order(elements[index]);
     }
 
-    @SuppressWarnings("unchecked") // made of such elements alone
+    @SuppressWarnings("unchecked") // holds only elements of type T
     T element(int index) {
         return (T) elements[index];
     }
@@ -68,8 +68,8 @@ final class Leaf<T extends Ordered> extends Node {
         return new Leaf<>(prefix, rest, less);
     }
 
-    /// The elements from one place to another. Their keys are not looked at, which would fetch each
-    /// from memory, unless their heads tell them apart no more.
+    /// Returns a slice. It reuses the heads unless they have become too similar, because reading
+    /// each key costs a cache miss.
     Leaf<T> part(int from, int to) {
         Object[] some = Arrays.copyOfRange(elements, from, to);
         boolean worn = Long.numberOfLeadingZeros(heads[from] ^ heads[to - 1]) >= WORN_BITS;

@@ -2,14 +2,15 @@ package concord.core.index;
 
 import java.util.Arrays;
 
-/// Keys in order, searched mostly without touching them: what all of them begin with is skipped,
-/// and the next eight bytes of each stand side by side in an array of numbers. Never changed.
+/// An immutable set of sorted keys that can mostly be searched without dereferencing them. The
+/// common prefix is skipped, and the next eight bytes of each key, its head, are packed into a
+/// `long` array.
 abstract class Node {
 
-    /// What all keys begin with, or a part of it.
+    /// A prefix common to all keys, not necessarily the longest.
     final byte[] prefix;
 
-    /// Of each key the eight bytes after those, as an unsigned number; zeros where it ends.
+    /// The eight bytes of each key after the prefix, unsigned and zero-padded.
     final long[] heads;
 
     Node(byte[] prefix, long[] heads) {
@@ -19,12 +20,12 @@ abstract class Node {
 
     abstract byte[] key(int index);
 
-    /// How many keys it has.
+    /// Returns the number of keys.
     final int count() {
         return heads.length;
     }
 
-    /// How many of the keys come before a key; with `inclusive`, how many are not after it.
+    /// Counts the keys less than `key`, or less than or equal to it if `inclusive`.
     final int position(byte[] key, boolean inclusive) {
         int count = count();
         if (count == 0) {
@@ -59,20 +60,20 @@ abstract class Node {
                 && Arrays.equals(key(index), key);
     }
 
-    /// Whether a key begins as all of them do.
+    /// Returns whether a key starts with the common prefix.
     final boolean fits(byte[] key) {
         int skip = prefix.length;
         return key.length >= skip && Arrays.equals(key, 0, skip, prefix, 0, skip);
     }
 
-    /// What two keys both begin with.
+    /// Returns the common prefix of two keys.
     static byte[] common(byte[] one, byte[] other) {
         int end = Math.min(one.length, other.length);
         int found = Arrays.mismatch(one, 0, end, other, 0, end);
         return Arrays.copyOf(one, found < 0 ? end : found);
     }
 
-    /// The head of a key that fits.
+    /// Returns the head of a key that has the common prefix.
     final long head(byte[] key) {
         return head(key, prefix.length);
     }
@@ -88,7 +89,7 @@ abstract class Node {
         return head;
     }
 
-    /// The heads of all keys but one that is put in between.
+    /// Returns a copy of the heads with one inserted.
     static long[] inserted(long[] heads, int index, long head) {
         long[] more = new long[heads.length + 1];
         System.arraycopy(heads, 0, more, 0, index);

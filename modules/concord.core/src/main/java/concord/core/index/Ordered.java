@@ -1,8 +1,8 @@
 package concord.core.index;
 
-/// Something that has a place in an order of bytes.
+/// An element with a binary sort key.
 public interface Ordered {
 
-    /// The bytes that it is ordered by, unsigned; never changed.
+    /// Returns the sort key, which is compared as unsigned bytes and must not change.
     byte[] order();
 }

@@ -4,19 +4,17 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/// Elements in the order of their bytes: a B+ tree that one thread changes while any number read
-/// without a lock.
+/// A B+ tree with a single writer and lock-free readers.
 ///
-/// A leaf is never changed but replaced by a copy, and the one word that points to it is released;
-/// a split or a join replaces inner nodes as well. So a reader sees each node whole. A cursor walks
-/// a leaf as it found it, and looks for the next one from the root: every element that is there for
-/// as long as the cursor walks comes exactly once; one that comes or goes meanwhile may come or
-/// not.
+/// Leaves are copy-on-write and published with one release store; splits and merges also replace
+/// inner nodes. Readers therefore always see complete nodes. An iterator traverses one leaf as it
+/// found it, then locates the next from the root. It is weakly consistent: elements present
+/// throughout appear exactly once, and concurrent insertions and removals may or may not be seen.
 ///
-/// Bayer and McCreight's tree with the data in the leaves; the key heads in the nodes are the "poor
+/// This is Bayer and McCreight's tree with the data in the leaves. The key heads are the "poor
 /// man's normalized keys" of Graefe, Modern B-Tree Techniques (2011).
 ///
-/// @param <T> what the elements are
+/// @param <T> the element type
 public final class OrderedIndex<T extends Ordered> {
 
     private static final int MAX_HEIGHT = 16;
@@ -27,7 +25,7 @@ public final class OrderedIndex<T extends Ordered> {
 
     private long size;
 
-    /// The way from the root to a leaf, of the thread that changes.
+    /// The writer's current path from the root to a leaf.
     private final Inner[] path = new Inner[MAX_HEIGHT];
 
     private final int[] places = new int[MAX_HEIGHT];
@@ -36,12 +34,12 @@ public final class OrderedIndex<T extends Ordered> {
     /// An empty index.
     public OrderedIndex() {}
 
-    /// How many elements there are; for the thread that changes.
+    /// Returns the number of elements. Writer thread only.
     public long size() {
         return size;
     }
 
-    /// The element of these bytes, or null.
+    /// Returns the element with a sort key, or null.
     public @Nullable T get(byte[] order) {
         Node node = root;
         while (node instanceof Inner inner) {
@@ -52,7 +50,7 @@ public final class OrderedIndex<T extends Ordered> {
         return leaf.has(order, index) ? leaf.element(index) : null;
     }
 
-    @SuppressWarnings("unchecked") // what is no inner node is a leaf of such elements
+    @SuppressWarnings("unchecked") // every other node is a leaf of T
     private Leaf<T> leaf(Node node) {
         return (Leaf<T>) node;
     }
@@ -69,9 +67,9 @@ public final class OrderedIndex<T extends Ordered> {
         return leaf(node);
     }
 
-    /// Adds an element. Only the thread that changes may call this.
+    /// Adds an element. Writer thread only.
     ///
-    /// @throws IllegalStateException when there is one of the same bytes
+    /// @throws IllegalStateException if its sort key is already present
     public void insert(T element) {
         byte[] order = element.order();
         Leaf<T> leaf = descend(order);
@@ -84,7 +82,7 @@ public final class OrderedIndex<T extends Ordered> {
         if (count < Leaf.MAX) {
             replace(height, more);
         } else {
-            // Who appends leaves full leaves behind.
+            // When appending, keep the left leaf full.
             int middle = index == count && isLast() ? count : (count + 1) / 2;
             Leaf<T> right = more.part(middle, count + 1);
             split(height, more.part(0, middle), right.key(0), right);
@@ -92,7 +90,7 @@ public final class OrderedIndex<T extends Ordered> {
         size++;
     }
 
-    /// Whether the way leads to the last leaf.
+    /// Returns whether the path leads to the last leaf.
     private boolean isLast() {
         for (int i = 0; i < height; i++) {
             if (places[i] != path[i].children() - 1) {
@@ -102,7 +100,7 @@ public final class OrderedIndex<T extends Ordered> {
         return true;
     }
 
-    /// Puts a node at the end of the way's first so many steps.
+    /// Replaces the node at a level of the path.
     private void replace(int level, Node node) {
         if (level == 0) {
             root = node;
@@ -131,9 +129,9 @@ public final class OrderedIndex<T extends Ordered> {
         }
     }
 
-    /// Removes the element of these bytes. Only the thread that changes may call this.
+    /// Removes the element with a sort key. Writer thread only.
     ///
-    /// @return false when there is none
+    /// @return false if it was absent
     public boolean remove(byte[] order) {
         Leaf<T> leaf = descend(order);
         int index = leaf.position(order, false);
@@ -150,7 +148,7 @@ public final class OrderedIndex<T extends Ordered> {
         return true;
     }
 
-    /// Takes away the node at the end of the way's first so many steps: it has nothing any more.
+    /// Removes the empty node at a level of the path.
     private void drop(int level) {
         if (level == 0) {
             root = Leaf.of(new Object[0]);
@@ -164,7 +162,7 @@ public final class OrderedIndex<T extends Ordered> {
         }
     }
 
-    /// Joins a leaf with the one beside it, if both fit into one with room to spare.
+    /// Merges a leaf with a sibling if the result has room to spare.
     private boolean join(Leaf<T> leaf) {
         if (height == 0) {
             return false;
@@ -184,13 +182,13 @@ public final class OrderedIndex<T extends Ordered> {
         return true;
     }
 
-    /// The left one of a child and the one beside it, -1 for an only child.
+    /// Returns the left index of a child and its sibling, or -1 for an only child.
     private static int leftOfPair(Inner parent, int place) {
         return place + 1 < parent.children() ? place : place - 1;
     }
 
-    /// Puts a node that has lost a child in its place, joined with the one beside it where both are
-    /// small; of a root with one child the child is the root.
+    /// Installs a node that lost a child, merging it with a sibling if both are small. A root with
+    /// one child is replaced by that child.
     private void collapse(int level, Inner node) {
         if (level == 0) {
             Node top = node;
@@ -214,17 +212,18 @@ public final class OrderedIndex<T extends Ordered> {
         replace(level, node);
     }
 
-    /// All elements from these bytes on, or from the first on.
+    /// Iterates upward from a sort key, or from the start if it is null.
     public Iterator<T> ascending(byte @Nullable [] fromInclusive) {
         return new Ascending(fromInclusive);
     }
 
-    /// All elements before these bytes, or all, the last one first.
+    /// Iterates downward from just below a sort key, or from the end if it is null.
     public Iterator<T> descending(byte @Nullable [] toExclusive) {
         return new Descending(toExclusive);
     }
 
-    /// The leaf with the first element behind a key, or at it; the first leaf without a key.
+    /// Finds the leaf with the first element after `key`, or at it if `inclusive`. A null key finds
+    /// the first leaf.
     private @Nullable Leaf<T> leafFrom(Node node, byte @Nullable [] key, boolean inclusive) {
         if (!(node instanceof Inner inner)) {
             Leaf<T> leaf = leaf(node);
@@ -240,7 +239,7 @@ public final class OrderedIndex<T extends Ordered> {
         return null;
     }
 
-    /// The leaf with the last element before a key; the last leaf without a key.
+    /// Finds the leaf with the last element before `key`. A null key finds the last leaf.
     private @Nullable Leaf<T> leafBefore(Node node, byte @Nullable [] key) {
         if (!(node instanceof Inner inner)) {
             Leaf<T> leaf = leaf(node);

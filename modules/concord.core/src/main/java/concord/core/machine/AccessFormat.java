@@ -22,8 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Tokens and roles in a snapshot: the roles in the order of their names, then the tokens in that
-/// of their ids.
+/// The snapshot encoding of roles, sorted by name, followed by tokens, sorted by id.
 final class AccessFormat {
 
     private AccessFormat() {}

@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What each command about tokens and roles does to the state.
+/// Applies token and role commands.
 ///
-/// The bounds are constants, for a setting would let members differ.
+/// The limits are constants, because differing settings would make members diverge.
 final class AccessInterpreter {
 
     private static final int TOKENS_MAX = 10_000;

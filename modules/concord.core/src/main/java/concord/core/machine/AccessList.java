@@ -6,7 +6,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.time.Instant;
 
-/// The tokens and the roles. One thread writes, any number look.
+/// The snapshot section for tokens and roles. Single writer, concurrent readers.
 final class AccessList implements SnapshotSection {
 
     private volatile AccessTable table = AccessTable.EMPTY;
@@ -14,7 +14,7 @@ final class AccessList implements SnapshotSection {
     /// When the next token expires, or [Version#NEVER].
     private long earliest = Version.NEVER;
 
-    /// Who may do what now; on any thread.
+    /// Returns the current table. Thread-safe.
     AccessTable table() {
         return table;
     }
@@ -29,7 +29,7 @@ final class AccessList implements SnapshotSection {
         return earliest;
     }
 
-    /// Forgets the tokens that have expired at a log time.
+    /// Removes the tokens that have expired at a log time.
     void expire(long time) {
         if (earliest <= time) {
             set(table.aliveAt(Instant.ofEpochMilli(time)));

@@ -16,34 +16,34 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Who may do what, at one time. Another one whenever that changes, so that whoever has looked can
-/// see whether he has to look again.
+/// An immutable table of tokens and roles. Every change creates a new instance, so an identity
+/// check detects changes.
 public final class AccessTable {
 
     static final AccessTable EMPTY = new AccessTable(new TreeMap<>(), new TreeMap<>());
 
-    /// A token, and what it is allowed by all of its roles.
+    /// A token with its resolved grants.
     ///
-    /// @param token what is known of it
-    /// @param hash of its secret
-    /// @param grants those of its roles
+    /// @param token its metadata
+    /// @param hash the hash of its secret
+    /// @param grants the grants of all its roles
     public record Known(Token token, TokenHash hash, List<Grant> grants) {
 
-        /// Whether it counts at a log time.
+        /// Returns whether the token is unexpired at a log time.
         public boolean isAliveAt(Instant time) {
             return token.expiresAt().map(time::isBefore).orElse(true);
         }
 
-        /// Whether it may do this with all keys.
+        /// Returns whether the token has a permission on all keys.
         public boolean mayEverywhere(Permission permission) {
             return grants.stream().anyMatch(grant -> grant.allowsEverywhere(permission));
         }
     }
 
-    /// By their ids.
+    /// The tokens by id.
     private final SortedMap<String, Known> tokens;
 
-    /// The store's own, by their names.
+    /// The custom roles by name.
     private final SortedMap<String, AccessRole> roles;
 
     private AccessTable(SortedMap<String, Known> tokens, SortedMap<String, AccessRole> roles) {
@@ -51,10 +51,10 @@ public final class AccessTable {
         this.roles = Collections.unmodifiableSortedMap(roles);
     }
 
-    /// The table of these tokens and roles.
+    /// Builds a table.
     ///
-    /// @param tokens whose grants are looked up here
-    /// @throws ConcordException.Damaged when a token has a role that is not there
+    /// @param tokens the tokens, whose grants are resolved against `roles`
+    /// @throws ConcordException.Damaged if a token refers to an unknown role
     static AccessTable of(SortedMap<String, Known> tokens, SortedMap<String, AccessRole> roles) {
         return new AccessTable(new TreeMap<>(), roles).withTokens(tokens);
     }
@@ -65,7 +65,7 @@ public final class AccessTable {
         return known != null && known.hash.matches(hash) ? known : null;
     }
 
-    /// The token of an id.
+    /// Returns the token with an id, if any.
     public Optional<Known> token(String id) {
         return Optional.ofNullable(tokens.get(id));
     }
@@ -75,7 +75,7 @@ public final class AccessTable {
         return tokens;
     }
 
-    /// The role of a name, or null when there is none.
+    /// Returns the role with a name, or null.
     public @Nullable AccessRole role(String name) {
         return AccessRole.BUILT_IN.stream()
                 .filter(role -> role.name().equals(name))
@@ -83,17 +83,17 @@ public final class AccessTable {
                 .orElse(roles.get(name));
     }
 
-    /// The store's own roles in the order of their names.
+    /// Returns the custom roles, sorted by name.
     public SortedMap<String, AccessRole> ownRoles() {
         return roles;
     }
 
-    /// Those that are built in, and the store's own in the order of their names.
+    /// Returns the built-in roles, followed by the custom roles sorted by name.
     public List<AccessRole> allRoles() {
         return Stream.concat(AccessRole.BUILT_IN.stream(), roles.values().stream()).toList();
     }
 
-    /// Whether somebody may do everything.
+    /// Returns whether any token is an admin on all keys.
     public boolean hasAdmin() {
         return tokens.values().stream().anyMatch(it -> it.mayEverywhere(Permission.ADMIN));
     }
@@ -149,7 +149,7 @@ public final class AccessTable {
         return new AccessTable(again, roles);
     }
 
-    /// Without a role that no token has.
+    /// Returns a copy without a role, which must be unassigned.
     AccessTable without(String role) {
         SortedMap<String, AccessRole> fewer = new TreeMap<>(roles);
         fewer.remove(role);

@@ -25,19 +25,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The file of a backup: a magic text and the format's version (2 bytes), the length (4) and the
-/// JSON of what it is about, the image as a snapshot ([SnapshotFormat]), the [StateHash] (32), and
-/// the SHA-256 of everything before (32).
+/// The backup file format, with sizes in bytes: a magic string, the version (2), the metadata
+/// length (4), the metadata as JSON, the image in [SnapshotFormat], the [StateHash] (32), and the
+/// SHA-256 of all preceding bytes (32).
 ///
-/// | format | since | what is new |
+/// | format | since | change |
 /// |---|---|---|
-/// | 1 | 0.1.0 | all of it |
+/// | 1 | 0.1.0 | initial format |
 public final class BackupFormat {
 
     /// The format that is written, and the only one that is read.
     public static final int VERSION = 1;
 
-    /// How many bytes stand behind the image.
+    /// The number of bytes after the image.
     private static final int TRAILER_BYTES = 64;
 
     private static final byte[] MAGIC = "CONCORD BACKUP\n".getBytes(StandardCharsets.US_ASCII);
@@ -46,15 +46,15 @@ public final class BackupFormat {
 
     private BackupFormat() {}
 
-    /// What a file says of itself.
+    /// The metadata in the file header.
     ///
-    /// @param createdAt when it was made, by the clock of the member that made it
+    /// @param createdAt the creation time, by the creating member's clock
     /// @param cluster the name of the cluster
-    /// @param node the member that made it
-    /// @param release of Concord that made it
-    /// @param revision at which the store is in it
-    /// @param logTime of that revision
-    /// @param keys how many there are
+    /// @param node the creating member
+    /// @param release its version of Concord
+    /// @param revision the revision of the image
+    /// @param logTime the log time of that revision
+    /// @param keys the number of keys
     public record About(
             Instant createdAt,
             String cluster,
@@ -64,7 +64,7 @@ public final class BackupFormat {
             Instant logTime,
             long keys) {
 
-        /// As a file of that name and size.
+        /// Combines the metadata with the attributes of a file.
         public Backup named(String name, long bytes, String stateHash) {
             return new Backup(
                     name,
@@ -81,11 +81,11 @@ public final class BackupFormat {
         }
     }
 
-    /// A whole file that was read.
+    /// The description of a complete file.
     ///
-    /// @param about what it says of itself
+    /// @param about its header
     /// @param bytes its size
-    /// @param stateHash the hash of what is in it, in hexadecimal digits
+    /// @param stateHash the hash of its content, in hexadecimal
     public record Whole(About about, long bytes, String stateHash) {}
 
     /// Reads the image in a file.
@@ -114,15 +114,14 @@ public final class BackupFormat {
         return new Whole(about, counting.count, HexFormat.of().formatHex(stateHash));
     }
 
-    /// Reads a whole file and checks all its sums, in constant memory.
+    /// Verifies all checksums of a file in constant memory.
     ///
-    /// @throws ConcordException.Damaged when it is not one, or not whole, or of a version that is
-    ///   not known
+    /// @throws ConcordException.Damaged if it is corrupt, truncated or of an unknown version
     public static Whole check(InputStream source) throws IOException {
         return read(source, SnapshotFormat::check);
     }
 
-    /// Reads a whole file and hands its image out, which must not be believed when this throws.
+    /// Reads a file and passes its image to `reader`. If this throws, the image must be discarded.
     static Whole read(InputStream source, ImageReader reader) throws IOException {
         MessageDigest sum = Sha256.digest();
         CountingInput in = new CountingInput(new DigestInputStream(source, sum));
@@ -140,9 +139,9 @@ public final class BackupFormat {
         return new Whole(about, bytes, HexFormat.of().formatHex(stateHash));
     }
 
-    /// Reads what a file says of itself, which is only its word.
+    /// Reads the header without verifying the file.
     ///
-    /// @throws ConcordException.Damaged when it is none, or of a version that is not known
+    /// @throws ConcordException.Damaged if it is malformed or of an unknown version
     public static About readAbout(InputStream source) throws IOException {
         if (!Arrays.equals(source.readNBytes(MAGIC.length), MAGIC)) {
             throw new ConcordException.Damaged("it is not a Concord backup");
@@ -168,9 +167,9 @@ public final class BackupFormat {
         }
     }
 
-    /// The last bytes of a file: the [StateHash], then the sum.
+    /// Reads the trailer: the [StateHash], then the checksum.
     ///
-    /// @throws ConcordException.Damaged when there are not so many
+    /// @throws ConcordException.Damaged if the file is too short
     public static byte[] readTrailer(FileChannel file) throws IOException {
         ByteBuffer trailer = ByteBuffer.allocate(TRAILER_BYTES);
         long at = file.size() - TRAILER_BYTES;

@@ -13,8 +13,8 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The state at one revision, without its history and without what is about this cluster's log
-/// alone, kept whole until it is closed. Written while writes go on, in constant memory.
+/// The state at one revision, pinned until closed, without history or state specific to this
+/// cluster's log. It is serialized in constant memory, concurrently with writes.
 public final class BackupImage implements AutoCloseable {
 
     private final int format;
@@ -25,7 +25,7 @@ public final class BackupImage implements AutoCloseable {
     private final long keys;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /// On the thread that applies.
+    /// Must be called on the apply thread.
     BackupImage(State state) {
         this.format = state.format;
         this.revision = state.progress.revision();
@@ -68,7 +68,7 @@ public final class BackupImage implements AutoCloseable {
         SnapshotFormat.write(format, pieces, target);
     }
 
-    /// The hash of what is in the store: [StateHash].
+    /// Computes the [StateHash].
     byte[] stateHash() throws IOException {
         MessageDigest digest = Sha256.digest();
         try (DataOutputStream out =

@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// A key's versions, newest first. One thread writes, any number read without a lock: a version is
-/// complete before it is released as the head. (A volatile write would also do, and costs each put
-/// the fence that keeps the processor from overlapping its cache misses.)
+/// A key's version chain, newest first, with a single writer and lock-free readers. A version is
+/// fully built before a release store publishes it. A volatile write would also work, but its fence
+/// would stop the processor from overlapping the cache misses of puts.
 final class Chain implements Ordered {
 
     /// By key.
@@ -30,7 +30,7 @@ final class Chain implements Ordered {
         }
     }
 
-    /// The key is kept as its bytes and made again when it is shown: one object less for each.
+    /// Stored as bytes and wrapped on demand, which saves one object per key.
     private final byte[] key;
 
     final int hash;
@@ -75,7 +75,7 @@ final class Chain implements Ordered {
         HEAD.setRelease(this, version);
     }
 
-    /// The version that a revision sees, or null when the key was not there yet.
+    /// Returns the version visible at a revision, or null if the key did not exist yet.
     @Nullable Version at(long revision) {
         @Nullable Version version = head();
         while (version != null && version.since() > revision) {
@@ -84,8 +84,8 @@ final class Chain implements Ordered {
         return version;
     }
 
-    /// The version that a revision sees, or null when the key is absent then or has expired at a
-    /// log time.
+    /// Returns the version visible at a revision, or null if the key is absent or has expired at
+    /// `time`.
     @Nullable Version aliveAt(long revision, long time) {
         Version version = at(revision);
         return version != null && version.isAliveAt(time) ? version : null;

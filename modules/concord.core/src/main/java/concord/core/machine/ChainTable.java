@@ -6,14 +6,12 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The chains by their keys: a hash table with one writer and any number of readers, who never
-/// lock.
+/// A hash table of version chains, with a single writer and lock-free readers.
 ///
-/// It grows by linear hashing (W. Litwin, "Linear hashing", VLDB 1980): one bucket at a time is
-/// split, so no write waits for a table to be copied. A chain is its own link in its bucket. A link
-/// always leads to a chain that came earlier, so every walk ends; a walk that a split led astray
-/// finds nothing, and whoever finds nothing looks again when a split began or ended meanwhile. It
-/// does not shrink.
+/// It grows by linear hashing (W. Litwin, "Linear hashing", VLDB 1980), one bucket at a time, so no
+/// write waits for a full rehash. It never shrinks. Buckets are intrusive lists whose links always
+/// point to older chains, so every traversal terminates. A concurrent split can cause a false miss,
+/// so a reader retries a miss that overlapped a split.
 final class ChainTable {
 
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Chain[].class);
@@ -33,17 +31,16 @@ final class ChainTable {
     private static final int SEGMENT_BITS = 10;
     private static final int SEGMENT = 1 << SEGMENT_BITS;
 
-    /// How many buckets are split in a row: the processor fetches the next ones' chains from memory
-    /// while it waits for the first.
+    /// The number of buckets split together, which lets their cache misses overlap.
     private static final int SPLIT_AT_ONCE = 16;
 
-    /// The most buckets: beyond them chains grow longer.
+    /// The maximum number of buckets; beyond it, buckets grow longer.
     private static final int MOST_BUCKETS = 1 << 30;
 
     private Chain[][] segments = {new Chain[SEGMENT]};
     private int buckets = 1;
 
-    /// Twice how often a bucket was split, and one more while it is.
+    /// A sequence lock: twice the number of splits, plus one during a split.
     private int splits;
 
     private int size;
@@ -70,7 +67,7 @@ final class ChainTable {
         }
     }
 
-    /// Where a hash belongs: where one more bit says as long as there is such a bucket.
+    /// Selects a bucket, using one more bit of the hash if that bucket exists.
     private static int bucket(int hash, int count) {
         int top = Integer.highestOneBit(count);
         int bucket = hash & (2 * top - 1);
@@ -126,7 +123,7 @@ final class ChainTable {
         SPLITS.setRelease(this, splits + 1);
     }
 
-    /// Puts a chain behind the last one of a bucket, or first.
+    /// Links a chain after `last`, or as the first of the bucket.
     private @Nullable Chain linked(int bucket, @Nullable Chain last, @Nullable Chain chain) {
         if (last == null) {
             first(bucket, chain);
@@ -136,9 +133,9 @@ final class ChainTable {
         return chain;
     }
 
-    /// Takes a chain out.
+    /// Removes a chain.
     ///
-    /// @return false when it is not there
+    /// @return false if it was absent
     boolean remove(Chain chain) {
         int bucket = bucket(chain.hash, buckets);
         Chain before = null;

@@ -7,7 +7,7 @@ import concord.core.Watch;
 import concord.core.query.KeyFilter;
 import org.jspecify.annotations.Nullable;
 
-/// Which changes a watch wants.
+/// Selects the changes that match a watch.
 public final class ChangeFilter {
 
     private final Watch watch;
@@ -23,7 +23,7 @@ public final class ChangeFilter {
         return new ChangeFilter(watch);
     }
 
-    /// Whether changes of a key are wanted.
+    /// Returns whether the watch covers a key.
     public boolean wants(Key key) {
         return Scan.contains(watch.range(), key)
                 && (pattern == null

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads steps as watchers see them, without a lock and without a pin: what is forgotten while it
-/// is read is noticed afterwards.
+/// Reads revision records for watchers optimistically, without locks or pins. Concurrent compaction
+/// is detected afterwards.
 final class ChangeReader {
 
     private ChangeReader() {}
 
-    /// Tells the keys that a revision changed.
+    /// Reports the keys that a revision changed.
     ///
-    /// @return false when the revision is forgotten
+    /// @return false if the revision has been reclaimed
     static boolean keys(History history, long revision, Consumer<Key> keys) {
         RevisionRecord step = history.at(revision);
         if (step == null) {
@@ -35,13 +35,13 @@ final class ChangeReader {
         return true;
     }
 
-    /// What a watch wants of a revision, or null when it wants nothing of it.
+    /// Returns the changes of a revision that match a watch, or null if none do.
     ///
-    /// @throws ConcordException.Compacted when it is forgotten
+    /// @throws ConcordException.Compacted if the revision has been compacted
     static @Nullable Changes read(History history, long revision, ChangeFilter watch) {
         RevisionRecord step = history.at(revision);
         List<Change> changes = step == null ? List.of() : changes(step, watch);
-        // What stood behind a version is cut only after the floor has risen above it.
+        // Older versions are unlinked only after the floor has passed them.
         VarHandle.fullFence();
         long floor = history.floor();
         if (step == null || revision <= floor) {

@@ -9,7 +9,7 @@ import concord.core.query.Matcher;
 import concord.core.value.StoredValue;
 import org.jspecify.annotations.Nullable;
 
-/// Judges conditions.
+/// Evaluates conditions.
 final class ConditionEvaluator {
 
     private ConditionEvaluator() {}
@@ -19,7 +19,7 @@ final class ConditionEvaluator {
     /// @param alive the key's version, null when it is absent or expired
     static Outcome judge(Condition condition, @Nullable Version alive) {
         if (condition instanceof Condition.Always || holds(condition, alive)) {
-            // A compare finds 0 in an absent key; a write needs one that is there.
+            // A compare treats an absent key as 0, but a conditional write requires the key.
             return alive == null && condition instanceof Condition.Numbered
                     ? Outcome.NOT_FOUND
                     : Outcome.DONE;

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/// The entries as they were at the oldest revision that may be asked for, and every step since: so
-/// past revisions stay readable and watchable across a restart.
+/// The snapshot section with the entries at the oldest available revision and every change since,
+/// so that history survives a restart.
 final class Content implements SnapshotSection {
 
     private static final byte END = 0;
@@ -138,7 +138,7 @@ final class Content implements SnapshotSection {
         return version.isTouch() ? TOUCH : PUT;
     }
 
-    /// A handle of the entries as they are now, without what was before.
+    /// Captures the current entries without history.
     Saved captureNewest() {
         long newest = progress.revision();
         long time = progress.time();

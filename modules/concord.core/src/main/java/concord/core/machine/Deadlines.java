@@ -4,13 +4,13 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Which keys are due next. Holds a deadline for every key with a time to live, and some that are
-/// no longer right, which are thrown away when they come up or when they are too many.
+/// The expiry queue of keys with a TTL. Stale deadlines are removed lazily, when they reach the
+/// head or become too numerous.
 final class Deadlines {
 
     private static final int SLACK = 1_024;
 
-    /// @param at when, by log time
+    /// @param at the expiry in log time
     /// @param chain the key
     private record Deadline(long at, Chain chain) {
         boolean isCurrent() {
@@ -25,7 +25,7 @@ final class Deadlines {
                             .thenComparing(Deadline::chain, Chain.IN_ORDER));
     private int sizeWhenClean;
 
-    /// Notes that a key's newest version has a deadline.
+    /// Schedules the expiry of a key's newest version.
     void add(Chain chain, long at) {
         queue.add(new Deadline(at, chain));
         if (queue.size() > 2 * sizeWhenClean + SLACK) {
@@ -34,7 +34,7 @@ final class Deadlines {
         }
     }
 
-    /// Takes the key that is due first at a log time, or null when none is.
+    /// Removes and returns the earliest key due at `time`, or null.
     @Nullable Chain pollDue(long time) {
         Deadline first = first();
         if (first == null || first.at > time) {

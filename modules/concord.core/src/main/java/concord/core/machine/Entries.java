@@ -6,9 +6,9 @@ import concord.core.value.StoredKey;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/// The keys and their versions, by key and in order.
+/// The version chains, indexed by hash and in key order.
 ///
-/// The thread that applies is the only writer; readers never lock.
+/// The apply thread is the only writer; readers never lock.
 final class Entries {
 
     private final ChainTable chains = new ChainTable();
@@ -46,12 +46,12 @@ final class Entries {
         return bytes;
     }
 
-    /// How much memory the keys and their newest versions take, about, in bytes.
+    /// Estimates the memory used by the keys and their newest versions.
     long heldBytes() {
         return heldBytes;
     }
 
-    /// Gives a key that has no versions its first.
+    /// Adds a new key with its first version.
     Chain add(StoredKey key, Version version) {
         Chain chain = new Chain(key, version);
         chains.add(chain);
@@ -60,14 +60,14 @@ final class Entries {
         return chain;
     }
 
-    /// Puts a version in the place of a key's newest.
+    /// Sets a key's newest version.
     void replace(Chain chain, Version version) {
         count(chain, chain.head(), -1);
         count(chain, version, 1);
         chain.head(version);
     }
 
-    /// Takes a key away that was added.
+    /// Reverts [#add].
     void undoAdd(Chain chain) {
         count(chain, chain.head(), -1);
         remove(chain);
@@ -82,8 +82,8 @@ final class Entries {
         }
     }
 
-    /// Forgets what stands behind a version that every reader sees, and the chain when that is
-    /// nothing any more.
+    /// Reclaims the versions older than one that all readers see, and the chain if only a tombstone
+    /// remains.
     void forgetBefore(Chain chain, Version version) {
         indexes.forgetBehind(chain, version);
         version.older = null;

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Finds entries by key and content, as a revision and a log time see them.
+/// Executes queries at a given revision and log time.
 final class Finder {
 
     private final State state;
@@ -37,8 +37,8 @@ final class Finder {
         this.time = time;
     }
 
-    /// How a query is answered: an equality on an indexed field first, then a range of one, then
-    /// every key within the bounds.
+    /// Plans a query. It prefers an equality on an indexed field, then a range on one, then a key
+    /// scan.
     Plan plan(Query query) {
         Access access = access(query);
         Range range = KeyFilter.of(query).range();
@@ -50,8 +50,8 @@ final class Finder {
                         range);
     }
 
-    /// @param index the index that is used
-    /// @param part what it answers
+    /// @param index the index to use
+    /// @param part the part of the predicate that it evaluates
     private record Access(SecondaryIndex index, Sargable part) {}
 
     private @Nullable Access access(Query query) {
@@ -66,7 +66,7 @@ final class Finder {
         return null;
     }
 
-    /// A page of what a query finds.
+    /// Returns one page of results.
     Page page(Query query, long shown) {
         int limit = query.limit().orElse(Range.PAGE_ENTRIES);
         Iterator<Entry> found = entries(query);
@@ -80,7 +80,7 @@ final class Finder {
                 shown);
     }
 
-    /// What a query finds from its offset on, whatever its limit.
+    /// Returns the results after the offset, ignoring the limit.
     Iterator<Entry> entries(Query query) {
         Iterator<Chain> matches = matches(query);
         for (int i = 0; i < query.offset() && matches.hasNext(); i++) {
@@ -89,7 +89,7 @@ final class Finder {
         return shown(matches, query.keysOnly());
     }
 
-    /// The entries of keys that are alive.
+    /// Converts live chains to entries.
     private Iterator<Entry> shown(Iterator<Chain> alive, boolean keysOnly) {
         return new Iterator<>() {
             @Override
@@ -107,14 +107,14 @@ final class Finder {
         };
     }
 
-    /// How many entries a query finds, whatever its offset and limit.
+    /// Counts the matches, ignoring offset and limit.
     long count(Query query) {
         long[] count = new long[1];
         forEach(query, _ -> count[0]++);
         return count[0];
     }
 
-    /// Hands over the keys that a query finds, in their order.
+    /// Visits the matching keys in order.
     void forEach(Query query, Consumer<Chain> found) {
         matches(query).forEachRemaining(found);
     }
@@ -168,7 +168,7 @@ final class Finder {
                 false);
     }
 
-    /// What an index that is still being built will hold, from all entries.
+    /// Answers a lookup by a full scan while the index is being built.
     private Iterator<Chain> searched(SecondaryIndex index, Span span) {
         TreeMap<byte[], Chain> hits = new TreeMap<>(Arrays::compareUnsigned);
         Iterator<Chain> all = new Scan(state.entries, Range.all(), revision, time).chains();

@@ -1,12 +1,12 @@
 package concord.core.machine;
 
-/// What large values take of the heap. G1, and whatever else divides the heap into regions, gives a
-/// large array regions of its own: 1 MiB takes two of 1 MiB, because an array has a head as well.
+/// Estimates the heap footprint of large values. Region-based collectors such as G1 give a large
+/// array whole regions, so with its header a 1 MiB array occupies two 1 MiB regions.
 final class HeapRegions {
 
     private static final int HEAD_BYTES = 16;
 
-    /// As large as G1 makes them, unless the JVM is told another size.
+    /// G1's default region size.
     private static final long REGION_BYTES =
             Math.clamp(
                     Long.highestOneBit(Runtime.getRuntime().maxMemory() / 2048),
@@ -15,7 +15,7 @@ final class HeapRegions {
 
     private HeapRegions() {}
 
-    /// How much an array of so many bytes takes.
+    /// Returns the footprint of an array of the given length.
     static long taken(long length) {
         return taken(length, REGION_BYTES);
     }

@@ -4,11 +4,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/// The newest steps, one a revision, in a ring. One thread adds and forgets, any number look.
+/// A ring buffer with one record per recent revision. Single writer, concurrent readers.
 ///
-/// Two marks: `floor` is the oldest revision that may be asked for, moved by commands alone, so it
-/// is the same on every member; behind it, steps are forgotten a few at a time, and only where no
-/// pin needs them.
+/// `floor` is the oldest available revision. Only commands advance it, so it is the same on every
+/// member. Records below it are reclaimed incrementally, once no pin needs them.
 final class History {
 
     private static final VarHandle SLOT =
@@ -21,15 +20,15 @@ final class History {
     private volatile long floor;
     private long floorTime;
 
-    /// Steps of this revision and of those before it are forgotten.
+    /// Records up to and including this revision have been reclaimed.
     private long forgotten;
 
     private long newest;
     private long bytes;
     private long unforgottenBytes;
 
-    /// The oldest revision that may be asked for. Its own step is not needed for that: the first
-    /// step that is kept is the next one's.
+    /// Returns the oldest available revision. Its own record is not needed, so the retained records
+    /// start after it.
     long floor() {
         return floor;
     }
@@ -39,18 +38,17 @@ final class History {
         return floorTime;
     }
 
-    /// How much memory the steps after the floor keep, about.
+    /// Estimates the memory retained by the records above the floor.
     long bytes() {
         return bytes;
     }
 
-    /// The same with the steps behind the floor that a reader still has, or that wait to be
-    /// forgotten.
+    /// Like [#bytes()], but includes compacted records that are pinned or not yet reclaimed.
     long unforgottenBytes() {
         return unforgottenBytes;
     }
 
-    /// Begins with a revision whose steps are not known.
+    /// Starts an empty history at a revision.
     void start(long revision, long time) {
         floor = revision;
         floorTime = time;
@@ -59,7 +57,7 @@ final class History {
         pins.forget(revision);
     }
 
-    /// Adds the step of the next revision.
+    /// Adds the record of the next revision.
     void add(RevisionRecord step) {
         RevisionRecord[] slots = ring;
         if (step.revision - forgotten >= slots.length) {
@@ -82,7 +80,7 @@ final class History {
         return larger;
     }
 
-    /// The step of a revision, or null when it is forgotten or has not happened; on any thread.
+    /// Returns the record of a revision, or null if it is reclaimed or in the future. Thread-safe.
     @Nullable RevisionRecord at(long revision) {
         RevisionRecord[] slots = ring;
         RevisionRecord step =
@@ -90,13 +88,13 @@ final class History {
         return step != null && step.revision == revision ? step : null;
     }
 
-    /// The log time of a revision that may be asked for.
+    /// Returns the log time of an available revision.
     long timeOf(long revision) {
         RevisionRecord step = at(revision);
         return step == null ? floorTime : step.time;
     }
 
-    /// Moves the floor up, if that is up, at most to the newest revision.
+    /// Raises the floor, at most to the newest revision.
     void compact(long to) {
         long target = Math.min(to, newest);
         if (target <= floor) {
@@ -112,9 +110,9 @@ final class History {
         floor = target;
     }
 
-    /// Forgets at most so many steps behind the floor, and what only they kept alive.
+    /// Reclaims up to `atMost` compacted records and the versions that only they retain.
     ///
-    /// @param published the newest revision that readers may be at
+    /// @param published the newest revision visible to readers
     void forget(int atMost, long published, Entries entries) {
         long wanted = Math.min(Math.min(floor, published), forgotten + atMost);
         if (wanted <= forgotten) {
@@ -134,7 +132,7 @@ final class History {
         forgotten = Math.max(forgotten, end);
     }
 
-    /// How many steps wait to be forgotten.
+    /// Returns the number of compacted records not yet reclaimed.
     long unforgotten() {
         return floor - forgotten;
     }

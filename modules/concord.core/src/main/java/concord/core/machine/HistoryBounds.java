@@ -2,25 +2,25 @@ package concord.core.machine;
 
 import org.jspecify.annotations.Nullable;
 
-/// How much history a leader keeps: the newest revisions up to a number or an age, whichever is
-/// more, and never more than so much memory. Only the leader's bounds count: what it forgets, it
-/// forgets by a command.
+/// The retention policy of the history: by count or by age, whichever keeps more, subject to a
+/// memory limit. Only the leader's policy applies, because compaction is a replicated command.
 ///
-/// @param revisions how many revisions are kept whatever their age
-/// @param ageMillis how long a revision is kept whatever their number
-/// @param bytes how much memory all of it may keep
+/// @param revisions the number of revisions to keep regardless of age
+/// @param ageMillis how long to keep revisions regardless of their number
+/// @param bytes the memory limit
 public record HistoryBounds(long revisions, long ageMillis, long bytes) {
 
-    /// Beyond a bound so much more is forgotten that it is not met again at once.
+    /// Compaction frees an extra `1 / SLACK` of the limit, so that it is not triggered again
+    /// immediately.
     private static final int SLACK = 8;
 
-    /// The same with another bound of memory.
+    /// Returns a copy with a different memory limit.
     public HistoryBounds within(long maxBytes) {
         return bytes == maxBytes ? this : new HistoryBounds(revisions, ageMillis, maxBytes);
     }
 
-    /// @param newest the newest revision that readers are at
-    /// @param kept how much memory the history keeps there
+    /// @param newest the newest revision visible to readers
+    /// @param kept the memory used by the history at that revision
     long compactTo(History history, long newest, long kept, long now) {
         long floor = history.floor();
         long target = Math.max(floor, byAge(history, floor, newest, now));
@@ -37,7 +37,7 @@ public record HistoryBounds(long revisions, long ageMillis, long bytes) {
         return target;
     }
 
-    /// The last revision that is both too old and one too many.
+    /// Returns the newest revision outside both the age and the count limit.
     private long byAge(History history, long floor, long newest, long now) {
         long low = floor;
         long high = newest - revisions;

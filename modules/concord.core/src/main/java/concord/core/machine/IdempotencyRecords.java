@@ -27,10 +27,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What transactions with an idempotency key were answered, so that one that comes again is not
-/// executed again. Part of the state: it holds across restarts and leaders.
+/// The replies of transactions with an idempotency key, used to deduplicate retries. They are
+/// replicated state, so they survive restarts and leader changes.
 ///
-/// The bounds are constants, for a setting would let members differ.
+/// The limits are constants, because differing settings would make members diverge.
 final class IdempotencyRecords implements SnapshotSection {
 
     private static final int MAX_ANSWERS = 100_000;
@@ -39,16 +39,16 @@ final class IdempotencyRecords implements SnapshotSection {
     private static final long MAX_AGE_MILLIS = 15 * 60 * 1_000L;
     private static final int FINGERPRINT_BYTES = 32;
 
-    /// What an answer costs in memory besides its bytes, about.
+    /// The estimated memory overhead per record.
     private static final int ANSWER_BYTES = 200;
 
     private static final class Answer {
         final String key;
 
-        /// When it was given, by log time.
+        /// The log time of the reply.
         final long time;
 
-        /// Of the command that it answers, as it was asked for.
+        /// The hash of the uncompressed command.
         final byte[] fingerprint;
 
         /// Encoded.
@@ -69,14 +69,15 @@ final class IdempotencyRecords implements SnapshotSection {
     private final LinkedHashMap<String, Answer> answers = new LinkedHashMap<>();
     private long bytes;
 
-    /// How much memory they take, about, in bytes.
+    /// Estimates the memory used by all records.
     long heldBytes() {
         return bytes + (long) ANSWER_BYTES * answers.size();
     }
 
-    /// The answer that was given under a key, or null when there is none.
+    /// Looks up the reply recorded for a key.
     ///
-    /// @return a refusal when the key was used for something else
+    /// @return the reply, null if there is none, or a refusal if the key was used for a different
+    ///     command
     @Nullable Reply find(String key, Command command) {
         Answer answer = answers.get(key);
         if (answer == null) {
@@ -91,8 +92,8 @@ final class IdempotencyRecords implements SnapshotSection {
         return Codec.readReply(ByteBuffer.wrap(answer.reply));
     }
 
-    /// Remembers an answer, and forgets the oldest where there are too many. A large one would push
-    /// many others out: of it only stays that it was given.
+    /// Records a reply and evicts the oldest beyond the limits. A large reply would evict many
+    /// others, so only the fact of its execution is kept.
     void add(String key, Command command, Reply reply, long time) {
         Reply kept = Codec.length(reply) > LARGE_BYTES ? onlyThatItWas(key, reply) : reply;
         ByteBuffer encoded = ByteBuffer.allocate(Codec.length(kept));
@@ -116,7 +117,7 @@ final class IdempotencyRecords implements SnapshotSection {
                 : reply;
     }
 
-    /// Remembers another state's answers as well, which count where both have one under a key.
+    /// Merges another state's records, which win on conflict.
     void merge(IdempotencyRecords others, long time) {
         Map<String, Answer> merged = new HashMap<>(answers);
         merged.putAll(others.answers);
@@ -151,9 +152,8 @@ final class IdempotencyRecords implements SnapshotSection {
         }
     }
 
-    /// The command as it was asked for: a member may deflate values otherwise than the one that
-    /// made it before, by its settings or its library. Older states have fingerprints of deflated
-    /// values.
+    /// Decompresses a command's values for fingerprinting, because members may compress differently
+    /// depending on settings and library. Older states contain fingerprints of compressed values.
     private static Command inflated(Command command) {
         return command instanceof Command.Transact(Txn txn)
                         && Stream.concat(txn.success().stream(), txn.failure().stream())

@@ -21,19 +21,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// The secondary indexes. Their definitions are state; what they hold follows from the entries.
+/// The secondary indexes. Only their definitions are stored; their content is derived from the
+/// entries.
 final class IndexSet implements SnapshotSection {
 
-    /// How many keys one log entry brings into an index that is being built.
+    /// The number of keys backfilled per log entry.
     private static final int BUILT_PER_ENTRY = 1_000;
 
     private final ConcurrentSkipListMap<String, SecondaryIndex> indexes =
             new ConcurrentSkipListMap<>();
 
-    /// The same, for the thread that applies: most stores have none.
+    /// An array copy for the apply thread; empty in most stores.
     private SecondaryIndex[] all = {};
 
-    /// What they hold of a document, in their order.
+    /// Extracts the fields of all indexes, in the order of `all`.
     private IndexedFields fields = new IndexedFields(List.of());
 
     private boolean anyUnique;
@@ -68,7 +69,7 @@ final class IndexSet implements SnapshotSection {
         building = indexes.values().stream().anyMatch(it -> !it.isComplete());
     }
 
-    /// How much memory all of them take, about, in bytes.
+    /// Estimates the memory used by all indexes.
     long heldBytes() {
         long bytes = 0;
         for (SecondaryIndex index : all) {
@@ -85,7 +86,7 @@ final class IndexSet implements SnapshotSection {
         return anyUnique;
     }
 
-    /// Brings some more keys into indexes that are being built.
+    /// Backfills the next batch of keys into incomplete indexes.
     void build(Entries entries) {
         if (!building) {
             return;
@@ -104,7 +105,7 @@ final class IndexSet implements SnapshotSection {
         while (chains.hasNext()) {
             Chain chain = chains.next();
             index.addAll(chain);
-            // Which absent keys still have versions is a member's own affair: they do not count.
+            // Tombstones are reclaimed at different times on each member, so they do not count.
             if (!chain.head().isAbsent()) {
                 index.built(chain.key());
                 if (++count == BUILT_PER_ENTRY) {
@@ -115,9 +116,9 @@ final class IndexSet implements SnapshotSection {
         index.complete();
     }
 
-    /// Builds an index from all entries at once.
+    /// Builds a unique index in one step.
     ///
-    /// @return what two keys share that must not, or null
+    /// @return a description of a uniqueness violation, or null
     @Nullable String buildUnique(SecondaryIndex index, Entries entries, long time) {
         Iterator<Chain> chains = entries.ascending(null);
         while (chains.hasNext()) {
@@ -140,7 +141,7 @@ final class IndexSet implements SnapshotSection {
                 : fields.of(version.value.array());
     }
 
-    /// Notes that a key has a new version.
+    /// Indexes a key's new version.
     void changed(Chain chain, Version version) {
         if (all.length > 0) {
             List<List<byte[]>> values = values(version);
@@ -150,7 +151,7 @@ final class IndexSet implements SnapshotSection {
         }
     }
 
-    /// Notes that a key's versions behind one go.
+    /// Removes the postings of the versions older than `oldest`.
     void forgetBehind(Chain chain, Version oldest) {
         if (all.length > 0) {
             for (Version gone = oldest.older; gone != null; gone = gone.older) {
@@ -162,7 +163,7 @@ final class IndexSet implements SnapshotSection {
         }
     }
 
-    /// What keys that were written, and not committed yet, share that must not, or null.
+    /// Describes a uniqueness violation caused by uncommitted writes, or returns null.
     @Nullable String violation(Iterable<Chain> written, long time) {
         IdentityHashMap<Chain, List<List<byte[]>>> known = new IdentityHashMap<>();
         for (int i = 0; i < all.length; i++) {

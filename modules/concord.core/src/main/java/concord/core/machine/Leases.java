@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// The leases, and which keys belong to each. One thread writes, any number look.
+/// The leases and their attached keys. Single writer, concurrent readers.
 final class Leases implements SnapshotSection {
 
-    /// A lease at one time: another one when it is kept alive.
+    /// The state of a lease, replaced on each keep-alive.
     ///
-    /// @param keys those that belong to it, the same set for the lease's whole life
+    /// @param keys the attached keys; one set is shared for the life of the lease
     record Held(long id, long ttlMillis, long expiresAt, Set<Chain> keys) {
 
         Lease shown() {
@@ -35,7 +35,7 @@ final class Leases implements SnapshotSection {
         }
     }
 
-    /// What a lease costs in memory, about: itself, its set of keys, and its places in two orders.
+    /// The estimated memory per lease: the record, its key set and two index nodes.
     private static final int LEASE_BYTES = 400;
 
     private final ConcurrentSkipListMap<Long, Held> held = new ConcurrentSkipListMap<>();
@@ -52,12 +52,12 @@ final class Leases implements SnapshotSection {
         return List.copyOf(held.values());
     }
 
-    /// How much memory they take, about, in bytes.
+    /// Estimates the memory used by all leases.
     long heldBytes() {
         return (long) LEASE_BYTES * due.size();
     }
 
-    /// Grants a lease, or gives it its whole time again.
+    /// Grants or renews a lease.
     Held put(long id, long ttlMillis, long expiresAt) {
         Held before = held.get(id);
         Held lease =
@@ -74,7 +74,7 @@ final class Leases implements SnapshotSection {
         return lease;
     }
 
-    /// Lets all leases end so much later.
+    /// Shifts the expiry of all leases.
     void prolong(long millis) {
         all().forEach(it -> put(it.id, it.ttlMillis, Math.addExact(it.expiresAt, millis)));
     }
@@ -94,7 +94,7 @@ final class Leases implements SnapshotSection {
         return due.isEmpty() ? Version.NEVER : due.first().expiresAt;
     }
 
-    /// Notes that a key's newest version is another one.
+    /// Updates lease attachments for a key's new version.
     void changed(Chain chain, @Nullable Version before, Version now) {
         long left = before == null ? 0 : before.lease();
         long joined = now.lease();

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a source brings until it brings null.
+/// Adapts a null-terminated supplier to an iterator.
 final class Lookahead<T> implements Iterator<T> {
 
     private final Supplier<? extends @Nullable T> source;
@@ -29,7 +29,7 @@ final class Lookahead<T> implements Iterator<T> {
         });
     }
 
-    /// May be asked again at the end: a source that has brought null brings null again.
+    /// Safe to repeat at the end, since an exhausted source keeps returning null.
     @Override
     public boolean hasNext() {
         if (next == null) {

@@ -3,18 +3,18 @@ package concord.core.machine;
 import concord.core.ConcordException;
 import java.util.TreeMap;
 
-/// How far back readers may look: the revisions that someone still reads are kept, whatever is
-/// compacted meanwhile. Pinned and released on any thread, advanced on the thread that applies.
+/// Reference counts that keep revisions readable despite compaction. Any thread may pin and
+/// release; only the apply thread reclaims.
 final class Pins {
 
     private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
-    /// The oldest revision that is whole: what only older ones see may be gone.
+    /// The oldest intact revision. Versions visible only before it may have been reclaimed.
     private long forgotten;
 
     /// Keeps a revision readable until it is released.
     ///
-    /// @throws ConcordException.Compacted when it no longer is
+    /// @throws ConcordException.Compacted if it has already been reclaimed
     synchronized void pin(long revision) {
         if (revision < forgotten) {
             throw new ConcordException.Compacted(revision, forgotten);
@@ -26,9 +26,9 @@ final class Pins {
         counts.computeIfPresent(revision, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    /// Allows to forget what only revisions before this one see, as far as nobody reads them.
+    /// Advances the reclamation horizon toward `before`, stopping at the oldest pin.
     ///
-    /// @return the oldest revision that has to stay whole
+    /// @return the oldest revision that must stay intact
     synchronized long forget(long before) {
         long oldest = counts.isEmpty() ? before : Math.min(before, counts.firstKey());
         forgotten = Math.max(forgotten, oldest);

@@ -7,8 +7,8 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/// How far the store has come: where in the log, and at which revision. Log time never goes back,
-/// whatever clock a new leader has.
+/// The applied log position and the current revision. Log time is monotonic, regardless of a new
+/// leader's clock.
 final class Progress implements SnapshotSection {
 
     private Position position = Position.START;
@@ -36,7 +36,7 @@ final class Progress implements SnapshotSection {
         position = new Position(at.term(), at.index(), logTime);
     }
 
-    /// Takes the place of what was elsewhere in the log.
+    /// Sets the position and revision after a restore.
     void goOn(Position at, long atRevision) {
         position = at;
         revision = atRevision;

@@ -5,19 +5,19 @@ import concord.core.Txn;
 import concord.core.command.Reply;
 import java.util.Optional;
 
-/// How much the results of one transaction, or of a read of many keys, hold. Those of a transaction
-/// are gathered while it is applied, on every member and again whenever the log is replayed: one
-/// that asked for more than a member has memory for would end them all, and again at each start.
+/// Limits the result size of a transaction or a multi-key read. Transaction results are collected
+/// during apply, on every member and on every replay, so an unbounded result could crash all
+/// members, and again at each restart.
 ///
-/// The bound is a constant, for a setting would let members differ.
+/// The limit is a constant, because differing settings would make members diverge.
 public final class ResponseBudget {
 
     private long bytes;
     private int entries;
 
-    /// Takes one more entry in.
+    /// Charges an entry to the budget.
     ///
-    /// @return whether there was room for it
+    /// @return whether it fits
     public boolean take(Entry entry) {
         entries++;
         bytes += Txn.resultBytes(entry);
@@ -28,7 +28,7 @@ public final class ResponseBudget {
         entry.ifPresent(this::take);
     }
 
-    /// Whether there is more than may be. A value alone may always be read.
+    /// Returns whether the budget is exceeded. A single entry always fits.
     boolean isOver() {
         return bytes > Txn.RESULTS_MAX_BYTES && entries > 1;
     }

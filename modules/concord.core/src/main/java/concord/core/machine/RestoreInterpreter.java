@@ -6,7 +6,7 @@ import concord.core.command.RestoreCommand;
 import concord.core.value.StoredValue;
 import java.io.IOException;
 
-/// What each step of a restore does to the state.
+/// Applies restore commands.
 final class RestoreInterpreter {
 
     private final State state;
@@ -68,7 +68,7 @@ final class RestoreInterpreter {
         }
         long end = offset + piece.length();
         if (offset >= 0 && end <= staging.received()) {
-            return done(); // it came before
+            return done(); // a duplicate chunk
         }
         if (offset != staging.received() || end > staging.size()) {
             return refused(
@@ -105,8 +105,7 @@ final class RestoreInterpreter {
             state.successor = fresh;
             return new Reply.Counted(fresh.entries.keys(), fresh.progress.revision());
         } catch (IOException | RuntimeException e) {
-            // The same bytes fail in the same way on every member, and this state was left alone
-            // but for the file.
+            // The failure is the same on every member, and only the staged file has been affected.
             staging.clear();
             return refused(
                     Reply.Reason.INVALID_REQUEST,

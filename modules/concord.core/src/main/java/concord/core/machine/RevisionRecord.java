@@ -1,10 +1,10 @@
 package concord.core.machine;
 
-/// What one revision changed: keys and their new versions, each key once. What a version replaced
-/// stands behind it.
+/// The keys that one revision changed, each once, with their new versions. Each version links to
+/// the one that it replaced.
 abstract sealed class RevisionRecord {
 
-    /// What a step costs in memory besides values, about, in bytes: itself, a version, a slot.
+    /// The estimated overhead in bytes, excluding values: the record, a version and a slot.
     private static final int OWN_BYTES = 112;
 
     final long revision;
@@ -30,7 +30,7 @@ abstract sealed class RevisionRecord {
 
     abstract Version version(int index);
 
-    /// How much memory it keeps from being freed, about.
+    /// Estimates the memory that this record retains.
     final long bytes() {
         long bytes = OWN_BYTES;
         for (int i = 0; i < size(); i++) {

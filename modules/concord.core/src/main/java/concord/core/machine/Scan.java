@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Walks the keys of a range as a revision and a log time see them.
+/// Iterates over a key range at a given revision and log time.
 final class Scan {
 
-    /// Stands for every value where only keys are wanted.
+    /// The placeholder value in keys-only results.
     static final Value NO_VALUE = Value.json("null");
 
     private final Range range;
@@ -25,10 +25,10 @@ final class Scan {
     private final long time;
     private final Iterator<Chain> chains;
 
-    /// Where the walk begins, when that key itself is not wanted.
+    /// The exclusive start key, if any.
     private byte @Nullable [] skipped;
 
-    /// Where it ends: a bound that belongs to the range when it goes down.
+    /// The end bound, which is inclusive in a descending scan.
     private final byte @Nullable [] end;
 
     Scan(Entries entries, Range range, long revision, long time) {
@@ -64,7 +64,8 @@ final class Scan {
         return one.get().compareTo(other.get()) <= 0 ? one : other;
     }
 
-    /// The least key above another: no key lies between a longest one and its prefix's end.
+    /// Returns the smallest key greater than `key`. For a key of maximum length, that is the end of
+    /// its prefix range.
     private static Optional<Key> successor(Key key) {
         byte[] bytes = bytes(key);
         if (bytes.length == Key.MAX_BYTES) {
@@ -73,7 +74,7 @@ final class Scan {
         return Optional.of(StoredKey.of(Arrays.copyOf(bytes, bytes.length + 1)));
     }
 
-    /// The next key that is alive, or null at the end.
+    /// Returns the next live entry, or null at the end.
     @Nullable Entry next() {
         while (true) {
             Chain chain = nextChain();
@@ -87,7 +88,7 @@ final class Scan {
         }
     }
 
-    /// How many keys are alive from here to the end.
+    /// Counts the remaining live keys.
     long count() {
         long count = 0;
         while (true) {
@@ -101,7 +102,7 @@ final class Scan {
         }
     }
 
-    /// The keys that are alive.
+    /// Iterates over the live keys.
     Iterator<Chain> chains() {
         return new Lookahead<>(() -> {
             Chain chain = nextChain();
@@ -127,8 +128,8 @@ final class Scan {
         return null;
     }
 
-    /// Whether the walk is over. Where it began holds for all that comes after, so without an end
-    /// no key is looked at.
+    /// Returns whether a key is beyond the end bound. The start bound needs no recheck, so an
+    /// unbounded scan compares no keys.
     private boolean isPastEnd(byte[] key) {
         if (end == null) {
             return false;
@@ -157,7 +158,7 @@ final class Scan {
         return range.to().isEmpty() || !isPastTo(range, key);
     }
 
-    /// Whether a key comes behind a range's cursor, in its direction.
+    /// Returns whether a key comes after a range's cursor in scan order.
     static boolean isAfter(Range range, Key key) {
         if (range.after().isEmpty()) {
             return true;
@@ -166,16 +167,16 @@ final class Scan {
         return range.descending() ? order < 0 : order > 0;
     }
 
-    /// As much as a page holds.
+    /// Reads one page.
     ///
-    /// @param shown the revision that the page tells
+    /// @param shown the revision to report
     Page page(long shown) {
         return page(shown, _ -> true);
     }
 
-    /// As much as a page holds, or less.
+    /// Reads one page, possibly stopping early.
     ///
-    /// @param hasRoom takes each entry; false when no more is wanted
+    /// @param hasRoom receives each entry and returns false to stop
     Page page(long shown, Predicate<Entry> hasRoom) {
         int limit = range.limit().orElse(Range.PAGE_ENTRIES);
         List<Entry> entries = new ArrayList<>();

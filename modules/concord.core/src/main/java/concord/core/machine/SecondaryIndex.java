@@ -15,17 +15,16 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// An index: for every value that any kept version of a key has, a posting. So a look-up at any
-/// readable revision finds all keys that have the value there, and some that do not, which whoever
-/// looks sorts out.
+/// An index with one posting per key and indexed value, across all retained versions. A lookup at
+/// any available revision finds all matches plus false positives, which the reader filters out.
 final class SecondaryIndex {
 
-    /// That a key has, or had, a value.
+    /// Records that a key has, or had, a value.
     private static final class Posting implements Ordered {
         private final byte[] order;
         private final Chain chain;
 
-        /// Since when the newest version has it that does; for the thread that applies.
+        /// The revision of the newest version with this value. Apply thread only.
         private long since;
 
         /// @param order the encoded value, then the key
@@ -41,7 +40,7 @@ final class SecondaryIndex {
         }
     }
 
-    /// What a posting costs in memory besides its bytes, about.
+    /// The estimated memory overhead per posting.
     private static final int POSTING_BYTES = 64;
 
     final Index definition;
@@ -50,10 +49,10 @@ final class SecondaryIndex {
     private final OrderedIndex<Posting> postings = new OrderedIndex<>();
     private long heldBytes;
 
-    /// Whether it holds all that was there before it.
+    /// Whether the backfill is complete.
     private volatile boolean complete;
 
-    /// Up to which key it has been built.
+    /// The last key backfilled.
     private @Nullable StoredKey built;
 
     SecondaryIndex(Index definition) {
@@ -61,7 +60,7 @@ final class SecondaryIndex {
         this.pointer = Pointer.of(definition.pointer());
     }
 
-    /// How much memory its postings take, about, in bytes.
+    /// Estimates the memory used by the postings.
     long heldBytes() {
         return heldBytes;
     }
@@ -83,14 +82,14 @@ final class SecondaryIndex {
         built = key;
     }
 
-    /// The values that a version has in it.
+    /// Returns the indexed values of a version.
     List<byte[]> values(Version version) {
         return version.value == null || !version.value.isJson()
                 ? List.of()
                 : Canonical.indexed(version.value.array(), pointer);
     }
 
-    /// @param values those that the version has in this index
+    /// @param values the indexed values of the version
     void add(Chain chain, Version version, List<byte[]> values) {
         for (byte[] value : values) {
             byte[] order = posting(value, chain);
@@ -111,9 +110,8 @@ final class SecondaryIndex {
         }
     }
 
-    /// Removes values of a version that has gone, where no version has them that is as new as
-    /// `oldest`, the oldest that stays. The versions that stay are not looked at: a key that is
-    /// written all the time has very many.
+    /// Removes the postings of a reclaimed version, unless `oldest` or a newer version has the same
+    /// value. It avoids scanning the retained versions, of which a hot key has many.
     void forget(Chain chain, List<byte[]> values, Version oldest) {
         for (byte[] value : values) {
             byte[] order = posting(value, chain);
@@ -134,8 +132,8 @@ final class SecondaryIndex {
         return values(version).stream().anyMatch(span::contains);
     }
 
-    /// The least value within a span that a version has, or null: where its key stands among all
-    /// that have one there.
+    /// Returns a version's lowest value within a span, or null. It determines the key's position in
+    /// the results.
     byte @Nullable [] first(Version version, Span span) {
         return values(version).stream()
                 .filter(span::contains)
@@ -143,9 +141,9 @@ final class SecondaryIndex {
                 .orElse(null);
     }
 
-    /// The keys that have a value within a span, each once, in the order of values, then keys.
+    /// Returns the distinct keys with a value in a span, ordered by value and then by key.
     ///
-    /// @param shown the version of a key that counts, if any
+    /// @param shown selects the visible version of a key, if any
     Iterator<Chain> chains(Span span, Function<Chain, @Nullable Version> shown) {
         Iterator<Posting> all = postings.ascending(span.from());
         return new Lookahead<>(() -> {

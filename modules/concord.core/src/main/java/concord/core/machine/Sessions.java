@@ -13,28 +13,27 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The last entry of each member's session, so that one that comes again has no effect, and one
-/// that comes before its turn has none yet. Members send their entries one after the other, so a
-/// number a member is all there is to remember.
+/// Deduplicates log entries by each member's session. Duplicate and out-of-order entries have no
+/// effect. Members send entries in sequence, so one number per member suffices.
 ///
-/// The bound is a constant, for a setting would let members differ. It is far above the number of
-/// members that a cluster ever has at once.
+/// The limit is a constant, because differing settings would make members diverge. It far exceeds
+/// the size of any cluster.
 final class Sessions implements SnapshotSection {
 
     private static final int MAX_NODES = 1_000;
 
     private record Last(long session, long sequence) {}
 
-    /// In the order of their last entries.
+    /// Ordered from least to most recently active.
     private final LinkedHashMap<String, Last> nodes = new LinkedHashMap<>();
 
-    /// Takes note of an entry.
+    /// Records an entry if it is the next in its session.
     ///
-    /// @return whether it is the next one of its session
+    /// @return whether it was admitted
     boolean admit(Origin origin) {
         Last last = nodes.get(origin.node());
         if (last != null && last.session > origin.session()) {
-            return false; // of a process that has ended since
+            return false; // from an earlier process
         }
         long expected = last != null && last.session == origin.session() ? last.sequence + 1 : 1;
         if (origin.sequence() != expected) {

@@ -11,13 +11,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 
-/// The pieces of a backup's file that have come through the log, until all are there. One restore
-/// at a time; one that nobody carries on is forgotten after a minute of log time.
+/// Accumulates the replicated chunks of a backup until it is complete. Only one restore runs at a
+/// time; an abandoned one expires after a minute of log time.
 ///
-/// The bounds are constants, for a setting would let members differ.
+/// The limits are constants, because differing settings would make members diverge.
 final class Staging implements SnapshotSection {
 
-    /// The largest file. Its pieces are in memory as they stand in the log, deflated.
+    /// The maximum file size. Chunks stay compressed in memory, as in the log.
     static final long MAX_BYTES = 64L << 30;
 
     static final long PATIENCE_MILLIS = 60_000;
@@ -47,18 +47,18 @@ final class Staging implements SnapshotSection {
         return size;
     }
 
-    /// How much of the file is here.
+    /// Returns the number of bytes received.
     long received() {
         return received;
     }
 
-    /// How much the file counts among what the store holds: half of its memory. The pieces go while
-    /// the new state is made of them, and the old state goes then.
+    /// Charges half of the staged bytes to the store, because chunks are freed as the new state is
+    /// built and the old state is freed afterwards.
     long heldBytes() {
         return heldBytes / 2;
     }
 
-    /// When it is forgotten, by log time, or [Version#NEVER].
+    /// Returns the log time at which the restore expires, or [Version#NEVER].
     long deadline() {
         return deadline;
     }
@@ -97,13 +97,13 @@ final class Staging implements SnapshotSection {
         }
     }
 
-    /// The file, once: each piece goes when it is read, so that the memory of the file is there for
-    /// the state that is made of it.
+    /// Returns a one-shot stream that frees each chunk as it is read, making room for the new
+    /// state.
     InputStream take() {
         return new Pieces();
     }
 
-    /// Brings one piece after the other. A piece is inflated when its turn comes.
+    /// Concatenates the chunks, inflating each on demand.
     private final class Pieces extends InputStream {
         private InputStream piece = InputStream.nullInputStream();
 

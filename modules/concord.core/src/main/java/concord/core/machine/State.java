@@ -11,7 +11,7 @@ import java.util.List;
 /// All of the replicated state, replaced as a whole by a restore.
 final class State {
 
-    /// The newest format of commands that an entry had. Snapshots are written as belongs to it.
+    /// The newest command format applied, which determines the snapshot format.
     int format = Machine.FIRST_FORMAT;
 
     final Progress progress = new Progress();
@@ -24,16 +24,16 @@ final class State {
     final AccessList access = new AccessList();
     final Staging staging = new Staging();
 
-    /// Follows from the entries, so it is no part.
+    /// Derived from the entries, so not part of a snapshot.
     final Deadlines deadlines = new Deadlines();
 
     final Writer writer = new Writer(progress, entries, history, leases, deadlines, indexes);
     final Interpreter interpreter = new Interpreter(this);
 
-    /// What comes in the place of all this: itself, or the state that a backup was restored to.
+    /// The state to continue with: this one, or the result of a restore.
     State successor = this;
 
-    /// The parts in the order of a snapshot.
+    /// Returns the sections in snapshot order.
     List<SnapshotSection> parts() {
         return List.of(
                 progress,
@@ -46,7 +46,7 @@ final class State {
                 staging);
     }
 
-    /// Makes again what follows from parts that were loaded.
+    /// Rebuilds derived state after the sections are loaded.
     void derive() {
         Iterator<Chain> chains = entries.ascending(null);
         while (chains.hasNext()) {
@@ -65,10 +65,10 @@ final class State {
         }
     }
 
-    /// The state that a backup's image says, to go on with in the place of this one, which is left
-    /// as it is. What the log is about goes on: its position and the sessions of the members. What
-    /// transactions were answered on either side is remembered. Revisions go on above both, without
-    /// history. What was to end after some time ends after what was left of it at the backup.
+    /// Builds the successor state from a backup, leaving this state unchanged. The log position and
+    /// member sessions carry over, and the idempotency records of both states are merged. Revisions
+    /// continue above both, without history. Keys and leases keep the TTL that remained when the
+    /// backup was taken.
     State restored(FileReader file) throws IOException {
         State fresh = new State();
         file.read(image -> SnapshotFormat.read(image, fresh.parts(), format));
@@ -104,7 +104,7 @@ final class State {
         }
     }
 
-    /// How much memory all of it takes but for the history, about, in bytes.
+    /// Estimates the memory used by the state, excluding history.
     long heldBytes() {
         return entries.heldBytes()
                 + indexes.heldBytes()

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 
-/// What is hashed to tell whether two stores hold the same: the entries with their revisions, the
-/// leases, the indexes, the roles and the tokens. Left out is what a restore does not keep: where
-/// the state stands in a log, how it came to be, and the moments at which something is due.
+/// The input of the hash that compares the content of two stores: entries with their revisions,
+/// leases, indexes, roles and tokens. It excludes everything that a restore changes: the log
+/// position, history and deadlines.
 final class StateHash {
 
     private record OfLease(long id, long ttlMillis) {}
@@ -20,8 +20,7 @@ final class StateHash {
     private final List<Index> indexes;
     private final AccessTable access;
 
-    /// Of the state as it is now, which something else has to keep whole. On the thread that
-    /// applies.
+    /// Captures the current state, which the caller must pin. Apply thread only.
     StateHash(State state) {
         entries = state.entries;
         revision = state.progress.revision();

@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// What a key held from one revision until the next; without a value it was absent.
+/// One version of a key, visible from its revision until the next version. A version without a
+/// value is a tombstone.
 sealed class Version {
 
-    /// The deadline of what lives until it is deleted.
+    /// The deadline of a key that never expires.
     static final long NEVER = Long.MAX_VALUE;
 
-    /// What a deadline or a lease adds to [StoreMachine#KEY_BYTES].
+    /// The memory that a deadline or a lease adds to [StoreMachine#KEY_BYTES].
     private static final int MORTAL_BYTES = 80;
 
     private static final long DELETED = 0;
@@ -25,10 +26,10 @@ sealed class Version {
     final long createRevision;
     final long modRevision;
 
-    /// How often the key was written; of an absent one, how it came to be absent.
+    /// The write count or, for a tombstone, the cause of removal.
     final long version;
 
-    /// Cut only when no reader can be behind it any more.
+    /// The previous version; unlinked only when no reader can need it.
     @Nullable Version older;
 
     private Version(
@@ -44,7 +45,7 @@ sealed class Version {
         this.older = older;
     }
 
-    /// A key's content.
+    /// Creates a live version.
     static Version of(
             StoredValue value,
             long createRevision,
@@ -66,24 +67,24 @@ sealed class Version {
                         lease);
     }
 
-    /// A key's absence, since it was deleted or expired.
+    /// Creates a tombstone for a deleted or expired key.
     static Version absent(long revision, boolean expired, @Nullable Version older) {
         return new Version(null, 0, revision, expired ? EXPIRED : DELETED, older);
     }
 
-    /// The same content from a revision on, with a deadline of its own.
+    /// Returns a copy with a new deadline, visible from `revision`.
     Version touched(long revision, long deadline, @Nullable Version before) {
         return new Mortal(
                 value, createRevision, modRevision, version, before, revision, deadline, 0);
     }
 
-    /// The same with another deadline, and nothing behind it.
+    /// Returns a copy with a new deadline and no older versions.
     Version until(long deadline) {
         return new Mortal(
                 value, createRevision, modRevision, version, null, since(), deadline, lease());
     }
 
-    /// The first revision that sees it.
+    /// Returns the first revision at which this version is visible.
     long since() {
         return modRevision;
     }
@@ -107,7 +108,7 @@ sealed class Version {
         return value == null;
     }
 
-    /// Of an absent one: whether it is absent because it expired.
+    /// Returns whether this is the tombstone of an expired key.
     boolean hasExpired() {
         return value == null && version == EXPIRED;
     }
@@ -120,7 +121,7 @@ sealed class Version {
         return value == null ? 0 : value.length();
     }
 
-    /// What it and its key take of memory, about, in bytes, without the key's own bytes.
+    /// Estimates the memory used by this version and its key, excluding the key's bytes.
     long heldBytes() {
         return StoreMachine.KEY_BYTES
                 + (value == null ? 0 : HeapRegions.taken(value.storedLength()));
@@ -135,7 +136,7 @@ sealed class Version {
         return new Entry(key, shown, createRevision, modRevision, version);
     }
 
-    /// A version that ends by itself, or was touched.
+    /// A version with a TTL or a lease, or one created by a touch.
     static final class Mortal extends Version {
 
         private final long since;

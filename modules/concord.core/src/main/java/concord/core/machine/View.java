@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The store as one revision shows it, kept whole until it is closed.
+/// A read snapshot of the store at one revision, pinned until closed.
 public final class View implements AutoCloseable {
 
     private final State state;
@@ -27,7 +27,7 @@ public final class View implements AutoCloseable {
         state.history.pins.pin(revision);
     }
 
-    /// The revision that it shows.
+    /// Returns the revision of the snapshot.
     public long revision() {
         return revision;
     }
@@ -39,22 +39,22 @@ public final class View implements AutoCloseable {
         return version == null ? null : version.entry(key);
     }
 
-    /// As much of a range as a page holds.
+    /// Returns one page of a range.
     public Page page(Range range) {
         return scan(range).page(revision);
     }
 
-    /// A page of what a query finds.
+    /// Returns one page of query results.
     public Page page(Query query) {
         return finder().page(query, revision);
     }
 
-    /// How many entries a query finds, whatever its offset and limit.
+    /// Counts the matches of a query, ignoring offset and limit.
     public long count(Query query) {
         return finder().count(query);
     }
 
-    /// How a query finds its entries.
+    /// Returns the execution plan of a query.
     public Plan plan(Query query) {
         return finder().plan(query);
     }
@@ -63,24 +63,24 @@ public final class View implements AutoCloseable {
         return new Finder(state, revision, time);
     }
 
-    /// How many keys a range has; its limit does not count.
+    /// Counts the keys in a range, ignoring its limit.
     public long count(Range range) {
         return scan(range).count();
     }
 
-    /// Brings the entries of a range one after the other, and null at the end.
+    /// Opens a cursor over a range.
     public Cursor cursor(Range range) {
         return limited(scan(range)::next, range.limit());
     }
 
-    /// Brings what a query finds one after the other, and null at the end.
+    /// Opens a cursor over query results.
     public Cursor cursor(Query query) {
         return limited(cursor(finder().entries(query)), query.limit());
     }
 
-    /// Brings the entries that have a value between two in an index, and null at the end.
+    /// Opens a cursor over the entries with an indexed value between two bounds.
     ///
-    /// @throws concord.core.ConcordException.NotFound when there is no such index
+    /// @throws concord.core.ConcordException.NotFound if there is no such index
     public Cursor cursor(String index, Value from, Value to) {
         return cursor(finder().lookup(index, Finder.span(from, to)));
     }
@@ -98,7 +98,7 @@ public final class View implements AutoCloseable {
         return new Scan(state.entries, range, revision, time);
     }
 
-    /// A walk over entries.
+    /// A forward-only iterator over entries.
     @FunctionalInterface
     public interface Cursor {
 

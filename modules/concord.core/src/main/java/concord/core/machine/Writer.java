@@ -4,11 +4,11 @@ import concord.core.value.StoredKey;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Changes keys, one revision at a time: what is written between two commits has the next revision
-/// and shows to readers together. What was written can be taken back until it is committed.
+/// Modifies keys one revision at a time. All writes between two commits share the next revision and
+/// become visible atomically. Uncommitted writes can be rolled back.
 final class Writer {
 
-    /// How many steps a revision forgets behind the floor: more than one, so that they grow fewer.
+    /// The batch size for reclaiming compacted records; more than one, so that the backlog shrinks.
     private static final int FORGOTTEN_PER_COMMIT = 64;
 
     private final Progress progress;
@@ -18,7 +18,8 @@ final class Writer {
     private final Deadlines deadlines;
     private final IndexSet indexes;
 
-    /// The keys written since the last commit, and what each was before; null where it was added.
+    /// The undo log: the keys written since the last commit and their previous versions, null for
+    /// new keys.
     private Chain[] chains = new Chain[8];
 
     private @Nullable Version[] before = new Version[8];
@@ -41,17 +42,17 @@ final class Writer {
         this.indexes = indexes;
     }
 
-    /// The revision of what is written now.
+    /// Returns the revision of the pending writes.
     long revision() {
         return progress.revision() + 1;
     }
 
-    /// The store's revision once what was written is committed.
+    /// Returns the store's revision after the next commit.
     long next() {
         return count == 0 ? progress.revision() : revision();
     }
 
-    /// What has to stand behind a key's next version.
+    /// Returns the version that a key's next version must link to.
     @Nullable Version behind(@Nullable Chain chain) {
         if (chain == null) {
             return null;
@@ -60,7 +61,7 @@ final class Writer {
         return head.since() == revision() ? head.older : head;
     }
 
-    /// Gives a key its next version, behind which stands what [#behind] says.
+    /// Installs a key's next version, which must link to the result of [#behind].
     void write(StoredKey key, @Nullable Chain chain, Version version) {
         if (chain == null) {
             note(entries.add(key, version), null);
@@ -73,13 +74,13 @@ final class Writer {
         entries.replace(chain, version);
     }
 
-    /// How many keys were removed because they had expired. No part of the state: it counts what
-    /// happened in this process.
+    /// Returns the number of keys expired in this process. This is a statistic, not replicated
+    /// state.
     long expiredKeys() {
         return expiredKeys;
     }
 
-    /// Makes a key absent.
+    /// Writes a tombstone.
     void remove(Chain chain, boolean expired) {
         if (expired) {
             expiredKeys++;
@@ -97,14 +98,14 @@ final class Writer {
         count++;
     }
 
-    /// What unique indexes have against what was written, or null.
+    /// Describes a uniqueness violation in the pending writes, or returns null.
     @Nullable String violation() {
         return indexes.hasUnique()
                 ? indexes.violation(Arrays.asList(chains).subList(0, count), progress.time())
                 : null;
     }
 
-    /// Takes the next revision for what was written, if anything was.
+    /// Commits the pending writes, if any, as the next revision.
     void commit() {
         if (count == 0) {
             return;
@@ -130,9 +131,9 @@ final class Writer {
         return revision;
     }
 
-    /// Makes what was written to a key final.
+    /// Finalizes the write to one key.
     ///
-    /// @return false when the key was absent before and is again: then nothing happened to it
+    /// @return false if the key is absent both before and after, and so unchanged
     private boolean settle(Chain chain, @Nullable Version old) {
         Version head = chain.head();
         if (head.isAbsent() && (old == null || old.isAbsent())) {
@@ -160,7 +161,7 @@ final class Writer {
         return RevisionRecord.of(revision, time, all, versions);
     }
 
-    /// Takes back what was written since the last commit.
+    /// Discards the pending writes.
     void rollback() {
         for (int i = count - 1; i >= 0; i--) {
             undo(chains[i], before[i]);
@@ -188,12 +189,12 @@ final class Writer {
         count = 0;
     }
 
-    /// Notes which revision readers may be at.
+    /// Records the newest revision visible to readers.
     void published(long revision) {
         published = revision;
     }
 
-    /// Forgets steps that may no longer be asked for.
+    /// Reclaims compacted records.
     void forget(int atMost) {
         history.forget(atMost, published, entries);
     }

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// JSON values as bytes that are equal when the values are, and, for scalars, in the values' order
-/// as unsigned bytes: what is compared, what conditions match and what indexes hold is all this.
+/// A canonical binary encoding of JSON values, used by comparisons, conditions and indexes. Equal
+/// values have equal encodings, and scalars sort correctly as unsigned bytes.
 ///
-/// A value begins with its type. No encoding is the beginning of another, so that more may follow
-/// it. Numbers are exact: sign, decimal exponent, digits; only exponents beyond 10^18 are cut to
-/// that. Texts are UTF-8, which is in the order of code points.
+/// An encoding starts with a type tag and is prefix-free, so other data can follow it. Numbers are
+/// exact (sign, decimal exponent, digits), except that exponents are clamped to 10^18. Strings are
+/// UTF-8, which preserves code point order.
 public final class Canonical {
 
     static final byte NULL = 1;
@@ -61,8 +61,8 @@ public final class Canonical {
         }
     }
 
-    /// What an index on a pointer holds of a document: the value there, of an array each of its
-    /// elements once; nothing for what is absent or null.
+    /// Returns the values to index for a field: the value itself, the distinct elements of an
+    /// array, or nothing if it is absent or null.
     public static List<byte[]> indexed(byte[] json, Pointer pointer) {
         try (JsonParser parser = pointer.seek(json)) {
             return parser == null ? List.of() : indexed(parser);
@@ -71,7 +71,7 @@ public final class Canonical {
         }
     }
 
-    /// The same of the value at which a parser stands, which passes over it.
+    /// Consumes the parser's current value and returns the values to index.
     static List<byte[]> indexed(JsonParser parser) throws IOException {
         return switch (parser.currentToken()) {
             case START_ARRAY -> elements(parser);
@@ -164,7 +164,7 @@ public final class Canonical {
         }
     }
 
-    /// What the encodings of all texts with a beginning begin with.
+    /// Returns the encoded prefix shared by all strings that start with `text`.
     static byte[] beginning(String text) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(TEXT);
@@ -199,7 +199,7 @@ public final class Canonical {
         }
         long power = exponent.min(LARGEST_EXPONENT).max(LARGEST_EXPONENT.negate()).longValueExact();
         out.write(negative ? NEGATIVE : POSITIVE);
-        // A greater magnitude comes later, of negative numbers earlier.
+        // Greater magnitudes sort later, or earlier if negative.
         int flip = negative ? 0xff : 0;
         for (byte b : ByteBuffer.allocate(Long.BYTES).putLong(power ^ Long.MIN_VALUE).array()) {
             out.write(b ^ flip);
@@ -210,12 +210,12 @@ public final class Canonical {
         out.write(flip);
     }
 
-    /// Whether two encodings are of values that have an order: scalars of one type.
+    /// Returns whether two encodings are comparable, meaning scalars of the same type.
     static boolean areOrdered(byte[] one, byte[] other) {
         return type(one) == type(other) && type(one) != ARRAY && type(one) != OBJECT;
     }
 
-    /// The type, both booleans having the same.
+    /// Returns the type tag, treating both booleans as one type.
     private static byte type(byte[] encoded) {
         return encoded[0] == TRUE ? FALSE : encoded[0];
     }

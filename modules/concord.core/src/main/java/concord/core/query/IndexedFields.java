@@ -11,20 +11,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The fields that several indexes hold, found in one pass over a document: a tree of their
-/// pointers, in which a branch that the document has not costs nothing.
+/// Extracts the fields of several indexes in one pass over a document, using a trie of their
+/// pointers. Branches absent from the document cost nothing.
 public final class IndexedFields {
 
     private final int count;
     private final Node root = new Node();
 
-    /// A step of some pointers.
+    /// A node of the trie.
     private static final class Node {
 
-        /// The next steps, by their names.
+        /// The children by field name.
         private final Map<String, Node> fields = new HashMap<>();
 
-        /// Those of them that are elements of an array as well.
+        /// The children whose names are also array indexes.
         private final Map<Integer, Node> elements = new HashMap<>();
 
         /// Which pointers end here.
@@ -52,8 +52,7 @@ public final class IndexedFields {
         }
     }
 
-    /// What an index on each of the pointers, in their order, holds of a document: the same as
-    /// [Canonical#indexed].
+    /// Returns the result of [Canonical#indexed] for each pointer, in order.
     public List<List<byte[]>> of(byte[] json) {
         List<List<byte[]>> found = none();
         try (JsonParser parser = Json.reader(json)) {
@@ -64,7 +63,7 @@ public final class IndexedFields {
         return found;
     }
 
-    /// What the indexes hold of a value that has no fields.
+    /// Returns an empty result for each pointer.
     public List<List<byte[]>> none() {
         List<List<byte[]>> none = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -73,7 +72,7 @@ public final class IndexedFields {
         return none;
     }
 
-    /// Passes over the value at which the parser stands.
+    /// Consumes the parser's current value.
     private static void find(Node node, byte[] json, JsonParser parser, List<List<byte[]>> found)
             throws IOException {
         if (node.ends.isEmpty()) {
@@ -83,7 +82,7 @@ public final class IndexedFields {
         List<byte[]> values;
         if (node.fields.isEmpty() || !parser.currentToken().isStructStart()) {
             values = Canonical.indexed(parser);
-        } else { // it is indexed as a whole, and so is something in it
+        } else { // both the value and a nested field are indexed
             int start = (int) parser.currentTokenLocation().getByteOffset();
             descend(node, json, parser, found);
             int end = (int) parser.currentLocation().getByteOffset();

@@ -13,8 +13,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a query that is about keys: the range that holds all it can find, and what has to
-/// hold within.
+/// The key filters of a query: a range to scan and the tests to apply within it.
 public final class KeyFilter {
 
     private static final int PATTERN_MAX_CHARS = 1_024;
@@ -36,9 +35,9 @@ public final class KeyFilter {
         return new KeyFilter(query);
     }
 
-    /// A pattern, which matches in linear time.
+    /// Compiles a pattern that matches in linear time.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is invalid
     public static Pattern compile(String expression) {
         if (expression.length() > PATTERN_MAX_CHARS) {
             throw new ConcordException.InvalidRequest(
@@ -56,7 +55,7 @@ public final class KeyFilter {
         }
     }
 
-    /// The range to look through, in the query's direction and from its cursor on.
+    /// Returns the range to scan, with the query's direction and cursor.
     public Range range() {
         return range;
     }
@@ -86,7 +85,7 @@ public final class KeyFilter {
                 OptionalLong.empty());
     }
 
-    /// Whether a key within the range is wanted.
+    /// Returns whether a key within the range matches.
     public boolean matches(Key key) {
         if (suffix != null && !endsWith(StoredKey.of(key).array(), suffix)) {
             return false;

@@ -8,19 +8,19 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A predicate, made ready to look at many documents.
+/// A compiled predicate.
 @FunctionalInterface
 public interface Matcher {
 
-    /// Whether it holds of a JSON document.
+    /// Tests a JSON document.
     boolean matches(byte[] json);
 
-    /// Whether it holds of a value; of raw bytes it does not.
+    /// Tests a value. Raw values never match.
     default boolean matches(StoredValue value) {
         return value.isJson() && matches(value.array());
     }
 
-    /// The matcher of a predicate.
+    /// Compiles a predicate.
     static Matcher of(Predicate predicate) {
         return switch (predicate) {
             case Predicate.Compare(String pointer, Comparison comparison, Value operand) -> {
@@ -64,7 +64,7 @@ public interface Matcher {
         };
     }
 
-    /// Whether a comparison holds of two values.
+    /// Evaluates a comparison of two values.
     static boolean holds(StoredValue left, Comparison comparison, StoredValue right) {
         if (left.isJson() && right.isJson()) {
             if (comparison == Comparison.EQUAL && left.equals(right)) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A JSON Pointer (RFC 6901), followed in JSON text without a tree being built.
+/// A JSON Pointer (RFC 6901), evaluated by streaming without building a tree.
 public final class Pointer {
 
     private static final int MAX_CHARS = 1_024;
@@ -20,9 +20,9 @@ public final class Pointer {
         this.tokens = tokens;
     }
 
-    /// The pointer of a text; the empty one points to the whole document.
+    /// Parses a pointer. The empty string refers to the whole document.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is malformed
     public static Pointer of(String text) {
         if (text.length() > MAX_CHARS) {
             throw refused(text, "it is longer than " + MAX_CHARS + " characters");
@@ -39,7 +39,7 @@ public final class Pointer {
         return new Pointer(List.copyOf(tokens));
     }
 
-    /// Refuses what is no pointer.
+    /// Rejects a malformed pointer.
     public static void check(String text) {
         var _ = of(text);
     }
@@ -58,12 +58,12 @@ public final class Pointer {
                 "field is '" + text + "', which is not a JSON Pointer: " + why);
     }
 
-    /// Its steps: names of fields, or numbers of elements.
+    /// Returns the reference tokens: field names or array indexes.
     List<String> tokens() {
         return tokens;
     }
 
-    /// A parser that stands at the value that this points to, or null where there is none.
+    /// Returns a parser positioned at the referenced value, or null if it is absent.
     @Nullable JsonParser seek(byte[] json) throws IOException {
         JsonParser parser = Json.reader(json);
         for (String token : tokens) {
@@ -107,7 +107,7 @@ public final class Pointer {
         return false;
     }
 
-    /// The index that a token is, or -1: RFC 6901 allows no leading zeros.
+    /// Parses an array index, or returns -1. RFC 6901 forbids leading zeros.
     static int index(String token) {
         boolean isIndex =
                 !token.isEmpty()

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Predicates as JSON and back, and what they check.
+/// Parses, serializes and validates predicates.
 public final class PredicateJson {
 
     private static final String OPERATORS = "= != < <= > >= in exists starts-with contains";
 
     private PredicateJson() {}
 
-    /// An operand in the one spelling that its value has when it is read from a tree.
+    /// Normalizes an operand to the form that it has after parsing to a tree.
     ///
-    /// @throws ConcordException.InvalidRequest when it is raw bytes
+    /// @throws ConcordException.InvalidRequest if it is raw bytes
     public static Value checked(Value operand) {
         if (!operand.isJson()) {
             throw new ConcordException.InvalidRequest(
@@ -31,7 +31,7 @@ public final class PredicateJson {
         return Value.json(operand.json());
     }
 
-    /// Refuses predicates that are too deep within each other.
+    /// Rejects excessive nesting.
     public static void checkDepth(List<Predicate> inner) {
         if (depthOver(inner) > Predicate.MAX_DEPTH) {
             throw new ConcordException.InvalidRequest(
@@ -39,14 +39,14 @@ public final class PredicateJson {
         }
     }
 
-    /// The depth of a predicate over others.
+    /// Returns the depth of a predicate with the given operands.
     public static int depthOver(List<Predicate> inner) {
         return 1 + inner.stream().mapToInt(Predicate::depth).max().orElse(0);
     }
 
-    /// The predicate that a tree is.
+    /// Parses a predicate.
     ///
-    /// @param path where the tree stands, for messages
+    /// @param path the location of `tree`, for error messages
     public static Predicate read(JsonNode tree, String path) {
         if (!tree.isObject()) {
             throw refused(path, "it has to be an object");

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Queries as JSON and back.
+/// Parses and serializes queries.
 public final class QueryJson {
 
     private static final Set<String> NAMES =
@@ -34,7 +34,7 @@ public final class QueryJson {
 
     private QueryJson() {}
 
-    /// The query that a tree is.
+    /// Parses a query.
     public static Query read(JsonNode tree) {
         if (!tree.isObject()) {
             throw PredicateJson.refused("query", "it has to be an object");

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A part of a predicate that an index on its field can answer: every value for which it holds lies
-/// within one of its spans. The converse is for the predicate itself to check.
+/// A part of a predicate that an index can evaluate. Every matching value lies within one of the
+/// spans, but candidates must still be checked against the predicate.
 ///
 /// @param predicate the part
 /// @param pointer its field
-/// @param isEquality whether it asks for single values
-/// @param spans where the values lie
+/// @param isEquality whether it selects individual values
+/// @param spans the index ranges to scan
 public record Sargable(Predicate predicate, String pointer, boolean isEquality, List<Span> spans) {
 
     /// A span of encodings.
@@ -32,7 +32,7 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
             return from;
         }
 
-        /// Whether bytes that are not before [#from] belong to it.
+        /// Returns whether `bytes` is below the upper bound.
         public boolean reaches(byte[] bytes) {
             return Arrays.compareUnsigned(bytes, to) < 0;
         }
@@ -56,7 +56,7 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
         return new Span(first, Canonical.areOrdered(first, last) ? after(last) : first);
     }
 
-    /// What an index can answer of a predicate, equalities first.
+    /// Returns the indexable parts of a predicate, equalities first.
     public static List<Sargable> of(Predicate predicate) {
         List<Sargable> found = new ArrayList<>();
         collect(predicate, found);
@@ -116,12 +116,12 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
         return new Sargable(predicate, pointer, false, List.of(new Span(from, to)));
     }
 
-    /// Null is in no index, and an array is there by its elements.
+    /// Nulls are not indexed, and arrays are indexed only by element.
     private static boolean isIndexed(byte[] encoded) {
         return encoded[0] != Canonical.NULL && encoded[0] != Canonical.ARRAY;
     }
 
-    /// The least bytes after all that begin with these, which are not all 0xff.
+    /// Returns the exclusive upper bound of a prefix, which must not be all 0xff.
     private static byte[] after(byte[] bytes) {
         int last = bytes.length - 1;
         while (bytes[last] == (byte) 0xff) {

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/// Texts within JSON.
+/// Extracts strings from JSON.
 final class Texts {
 
     private Texts() {}
 
-    /// The text at a pointer, or null where there is none.
+    /// Returns the string at a pointer, or null if there is none.
     static @Nullable String at(byte[] json, Pointer pointer) {
         try (JsonParser parser = pointer.seek(json)) {
             return parser == null || parser.currentToken() != JsonToken.VALUE_STRING

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/// Reads what [FrameOutput] wrote. Hands out no byte of a frame before the frame's sum is right.
+/// Reads the output of [FrameOutput]. Each frame's checksum is verified before any of its bytes are
+/// returned.
 public final class FrameInput extends InputStream {
 
     private final InputStream source;
@@ -43,7 +44,7 @@ public final class FrameInput extends InputStream {
         return limit - position;
     }
 
-    /// Checks that the end has been reached and is right.
+    /// Verifies that the stream ends here with a valid trailer.
     public void finish() throws IOException {
         if (fill()) {
             throw new ConcordException.Damaged("unexpected data after the end of the state");

@@ -5,14 +5,14 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Writes a stream in frames, each with its length and CRC-32C, and an end that counts the bytes: a
-/// reader finds every flipped bit and every cut before it believes anything.
+/// Writes a stream as checksummed frames with a trailer, so that a reader detects corruption and
+/// truncation.
 ///
-/// Frame: length (4 bytes, 1 to [#FRAME_BYTES]), CRC-32C of the content (4), content. End: 0 (4),
-/// the CRC-32C of the next 8 bytes (4), how many bytes all frames hold (8).
+/// Frame: length (4 bytes, 1 to [#FRAME_BYTES]), CRC-32C of the content (4), content. Trailer: 0
+/// (4), CRC-32C of the next 8 bytes (4), total content length (8).
 public final class FrameOutput extends OutputStream {
 
-    /// The most that a frame holds.
+    /// The maximum content length of a frame.
     public static final int FRAME_BYTES = 1 << 16;
 
     public static final int HEAD_BYTES = 2 * Integer.BYTES;
@@ -59,7 +59,7 @@ public final class FrameOutput extends OutputStream {
         }
     }
 
-    /// Writes what is left and the end. Does not close the target.
+    /// Writes the last frame and the trailer. Does not close the target.
     public void finish() throws IOException {
         writeFrame();
         byte[] end =

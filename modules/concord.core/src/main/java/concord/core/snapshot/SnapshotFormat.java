@@ -15,20 +15,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/// The bytes of a snapshot: a magic text, then in checked frames the format's version and all parts
-/// in order, each after its tag.
+/// The snapshot format: a magic string, then checksummed frames with the version and all tagged
+/// sections in order.
 ///
-/// | format | since | what is new |
+/// | format | since | change |
 /// |---|---|---|
-/// | 1 | 0.1.0 | progress, entries; no longer read, for it was never released |
-/// | 2 | 0.1.0 | progress, entries with lifetimes and history, leases, answers, indexes |
-/// | 3 | 0.1.0 | sessions; format 2 is read, as one without any |
-/// | 4 | 0.1.0 | tokens and roles; formats 2 and 3 are read, as ones without any |
-/// | 5 | 0.1.0 | a restore that is under way; older formats are read, as ones without one |
+/// | 1 | 0.1.0 | progress, entries; never released and not supported |
+/// | 2 | 0.1.0 | progress, entries with lifetimes and history, leases, replies, indexes |
+/// | 3 | 0.1.0 | sessions |
+/// | 4 | 0.1.0 | tokens and roles |
+/// | 5 | 0.1.0 | a restore in progress |
 ///
-/// From 5 on a format of snapshots belongs to the format of commands that is one lower, and is
-/// written from the first entry on that has it. A new one of either kind comes with a new one of
-/// the other, changed or not.
+/// Sections that an older format lacks are read as empty.
+///
+/// From 5 on, snapshot format `n` pairs with command format `n - 1` and is written once an entry of
+/// that format has been applied. The two versions always advance together, even if only one
+/// encoding changes.
 public final class SnapshotFormat {
 
     public static final int VERSION = 5;
@@ -37,21 +39,21 @@ public final class SnapshotFormat {
 
     private static final int AHEAD_OF_COMMANDS = 1;
 
-    /// How many parts the formats had, from the oldest.
+    /// The number of sections in each format, oldest first.
     private static final int[] PARTS = {5, 6, 7, 8};
 
     private static final byte[] MAGIC = "CONCORD\n".getBytes(StandardCharsets.US_ASCII);
 
-    /// Values are read in pieces of at most this, so that a false length cannot ask for memory that
-    /// the stream does not back with bytes.
+    /// The initial read size, so that a corrupt length cannot allocate far more memory than the
+    /// stream supplies.
     private static final int PIECE_BYTES = 1 << 20;
 
     private SnapshotFormat() {}
 
-    /// A part's tag and what it saved.
+    /// A captured section with its tag.
     public record Piece(byte tag, SnapshotSection.Saved saved) {}
 
-    /// Writes all parts that the format has which belongs to one of commands.
+    /// Writes the sections of the snapshot format that pairs with `commandFormat`.
     public static void write(int commandFormat, List<Piece> pieces, OutputStream target)
             throws IOException {
         int version = commandFormat + AHEAD_OF_COMMANDS;
@@ -68,10 +70,10 @@ public final class SnapshotFormat {
         frames.finish();
     }
 
-    /// Fills empty parts, which must not be used when this throws.
+    /// Loads empty sections, which must be discarded if this throws.
     ///
-    /// @param newest the newest format of commands whose snapshots are read
-    /// @return the format of commands that the snapshot belongs to
+    /// @param newest the newest supported command format
+    /// @return the command format that the snapshot pairs with
     public static int read(InputStream source, List<SnapshotSection> parts, int newest)
             throws IOException {
         FrameInput frames = frames(source);
@@ -103,8 +105,8 @@ public final class SnapshotFormat {
         return Math.max(version - AHEAD_OF_COMMANDS, Machine.FIRST_FORMAT);
     }
 
-    /// Reads to the end of a snapshot and checks its sums and its format's version, but not what it
-    /// says: that takes the memory of the state.
+    /// Verifies the checksums and version of a snapshot. It does not validate the content, which
+    /// would require loading the state.
     public static void check(InputStream source) throws IOException {
         FrameInput frames = frames(source);
         try {
@@ -138,7 +140,7 @@ public final class SnapshotFormat {
         return version;
     }
 
-    /// Reads a length's bytes, making no array that the stream cannot fill.
+    /// Reads `length` bytes, growing the array only as data arrives.
     public static byte[] readBytes(DataInput in, int length) throws IOException {
         if (length < 0) {
             throw new ConcordException.Damaged("a negative length");
@@ -153,7 +155,7 @@ public final class SnapshotFormat {
         return bytes;
     }
 
-    /// Reads a text of a length in bytes of UTF-8.
+    /// Reads a UTF-8 string of `length` bytes.
     public static String readText(DataInput in, int length) throws IOException {
         try {
             return StandardCharsets.UTF_8

@@ -4,26 +4,26 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/// A piece of the replicated state. A snapshot is all parts in order, so that none can be
-/// forgotten: what is not in a part is not state.
+/// A section of the replicated state. A snapshot consists of all sections in order, so all state
+/// must belong to a section.
 public interface SnapshotSection {
 
-    /// The number that stands before the part in a snapshot; never used again for another.
+    /// Returns the tag that identifies the section in a snapshot. Tags are never reused.
     byte tag();
 
-    /// A handle of the part as it is now, in constant time.
+    /// Captures the section in constant time.
     Saved capture();
 
-    /// Fills the part, which is empty, from what [Saved#writeTo] wrote.
+    /// Loads this empty section from the output of [Saved#writeTo].
     void load(DataInput in) throws IOException;
 
-    /// A part as it was, which writes go on to change.
+    /// A captured section, unaffected by later writes.
     interface Saved {
 
-        /// Writes it; the same state gives the same bytes.
+        /// Serializes the section. Equal states produce identical bytes.
         void writeTo(DataOutput out) throws IOException;
 
-        /// Lets go of what is kept only for this.
+        /// Releases the memory pinned by this capture.
         void release();
     }
 }

@@ -6,15 +6,15 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/// Bytes to fewer bytes and back (RFC 1951, without a head).
+/// Raw deflate compression (RFC 1951, without a header).
 final class Deflated {
 
-    /// Deflate makes nothing smaller than this part of what it was.
+    /// The maximum compression ratio of deflate.
     private static final int BEST_RATIO = 1_032;
 
     private Deflated() {}
 
-    /// The bytes deflated, or the bytes themselves where that saves nothing.
+    /// Compresses the bytes, or returns the same array if that saves nothing.
     static byte[] deflate(byte[] bytes, int level) {
         try (Deflater deflater = new Deflater(level, true)) {
             deflater.setInput(bytes);
@@ -27,7 +27,7 @@ final class Deflated {
         }
     }
 
-    /// Refuses a length that nothing deflated to so few bytes can have had.
+    /// Rejects an original length that is impossible for the compressed length.
     static void check(int length, int deflatedLength) {
         if (length <= deflatedLength || length > (long) BEST_RATIO * (deflatedLength + 1L)) {
             throw new ConcordException.Damaged(
@@ -35,9 +35,9 @@ final class Deflated {
         }
     }
 
-    /// What was deflated.
+    /// Decompresses a value.
     ///
-    /// @throws ConcordException.Damaged when it is not that, or has another length
+    /// @throws ConcordException.Damaged if it is corrupt or has a different length
     static byte[] inflate(byte[] deflated, int length) {
         byte[] bytes = new byte[length];
         try (Inflater inflater = new Inflater(true)) {

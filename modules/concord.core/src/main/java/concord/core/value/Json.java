@@ -29,7 +29,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
-/// JSON in and out of values. Numbers keep every digit and objects have each name once.
+/// Parses and serializes JSON values. Numbers keep every digit, and duplicate names are rejected.
 public final class Json {
 
     /// Deep enough for any document, shallow enough for any thread's stack.
@@ -37,13 +37,13 @@ public final class Json {
 
     private static final int NAME_MAX_BYTES = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
 
-    /// The most bytes of UTF-8 that a `char` stands for.
+    /// The maximum number of UTF-8 bytes per `char`.
     private static final int BYTES_PER_CHAR = 3;
 
-    /// What has fewer bytes has no name and no number that is too long.
+    /// A shorter document cannot exceed the limits on names and numbers.
     private static final int SHORT_BYTES = StreamReadConstraints.DEFAULT_MAX_NUM_LEN;
 
-    /// How much of a text is decoded at once to see whether it is UTF-8.
+    /// The buffer size for UTF-8 validation.
     private static final int WINDOW_CHARS = 4 << 10;
 
     private static final JsonFactory FACTORY =
@@ -72,8 +72,8 @@ public final class Json {
                     .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
                     .build();
 
-    /// For JSON that is stored, and so was checked before. It has no limits: whoever applies what
-    /// is in the log must be able to read all that has ever come there.
+    /// Parses stored JSON, which is already validated. It has no limits, because the state machine
+    /// must be able to read anything that was ever logged.
     private static final JsonFactory READER =
             FACTORY.rebuild()
                     .streamReadConstraints(
@@ -89,7 +89,7 @@ public final class Json {
 
     private Json() {}
 
-    /// A parser of JSON that was checked before; it stands at the value.
+    /// Returns a parser for validated JSON, positioned at the first token.
     public static JsonParser reader(byte[] minified) throws IOException {
         JsonParser parser = READER.createParser(minified);
         if (parser.nextToken() == null) {
@@ -98,9 +98,9 @@ public final class Json {
         return parser;
     }
 
-    /// The one JSON value of a text, without white space.
+    /// Validates a JSON string and removes its white space.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not exactly one JSON value
+    /// @throws ConcordException.InvalidRequest if it is not exactly one JSON value
     public static byte[] minify(String text) {
         String unmarked = text.startsWith("\ufeff") ? text.substring(1) : text;
         try (JsonParser parser = FACTORY.createParser(unmarked)) {
@@ -112,15 +112,15 @@ public final class Json {
         }
     }
 
-    /// The one JSON value of a text in UTF-8, without white space.
+    /// Validates UTF-8 JSON and removes its white space.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not exactly one JSON value
+    /// @throws ConcordException.InvalidRequest if it is not exactly one JSON value
     public static byte[] minify(byte[] utf8) {
         int from = BrokenJson.markLength(utf8);
         return minify(utf8, from, utf8.length - from);
     }
 
-    /// The same of a part of an array.
+    /// Validates and minifies a slice of an array.
     public static byte[] minify(byte[] bytes, int from, int length) {
         try (JsonParser parser = FACTORY.createParser(bytes, from, length)) {
             requireUtf8(ByteBuffer.wrap(bytes, from, length).slice());
@@ -135,8 +135,7 @@ public final class Json {
         }
     }
 
-    /// Jackson is content with forms that UTF-8 forbids, such as a character in more bytes than it
-    /// needs.
+    /// Needed because Jackson accepts invalid UTF-8, such as overlong encodings.
     private static void requireUtf8(ByteBuffer bytes) throws CharacterCodingException {
         if (isAscii(bytes)) {
             return;
@@ -161,7 +160,7 @@ public final class Json {
         return all >= 0;
     }
 
-    /// Reads all of it. Texts are looked through, and not held.
+    /// Validates the whole input without materializing strings.
     private static void requireOneValue(JsonParser parser) throws IOException {
         int depth = 0;
         do {
@@ -193,9 +192,8 @@ public final class Json {
         return requireWholePairs(out.toByteArray());
     }
 
-    /// Copies the value that the parser is at, and its numbers as they are written: Jackson's own
-    /// copy goes through `BigDecimal`, which takes the sign of `-0.0` and makes `1E+400` of
-    /// `1e400`.
+    /// Copies the current value with its numbers verbatim. Jackson's own copy uses `BigDecimal`,
+    /// which drops the sign of `-0.0` and turns `1e400` into `1E+400`.
     private static void copyValue(JsonParser parser, JsonGenerator generator) throws IOException {
         int depth = 0;
         while (true) {
@@ -217,7 +215,7 @@ public final class Json {
         }
     }
 
-    /// Refuses what could be written and not be read again.
+    /// Rejects output that the parser's limits would not accept.
     private static byte[] requireReadable(byte[] json) throws JsonProcessingException {
         try (JsonParser parser = FACTORY.createParser(json)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
@@ -233,7 +231,8 @@ public final class Json {
         }
     }
 
-    /// Refuses a name that is too long. Jackson counts characters or bytes, by what it reads from.
+    /// Enforces the name limit in bytes. Jackson counts characters or bytes depending on the
+    /// source.
     private static void requireShort(String name) {
         if (name.length() > NAME_MAX_BYTES / BYTES_PER_CHAR
                 && name.getBytes(StandardCharsets.UTF_8).length > NAME_MAX_BYTES) {
@@ -241,8 +240,8 @@ public final class Json {
         }
     }
 
-    /// Refuses half a surrogate pair, which is no character and which other readers of JSON refuse.
-    /// The generator writes whole pairs in UTF-8, so what it still escapes is half of one.
+    /// Rejects unpaired surrogates, which other JSON parsers refuse. The generator writes valid
+    /// pairs as UTF-8, so any escaped surrogate is unpaired.
     private static byte[] requireWholePairs(byte[] json) {
         for (int i = 0; i < json.length - 2; i++) {
             if (json[i] == '\\') {
@@ -265,7 +264,7 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw misfit(type, BrokenJson.why(e));
         } catch (NumberFormatException e) {
-            // Jackson lets it through: the exponent of a number does not fit into an int.
+            // Jackson does not wrap this: the exponent of a number overflows an int.
             throw misfit(type, String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -277,9 +276,9 @@ public final class Json {
                 "the value does not fit " + type.getTypeName() + ": " + why);
     }
 
-    /// The JSON that Jackson makes of an object or a tree.
+    /// Serializes an object or a tree.
     ///
-    /// @throws ConcordException.InvalidRequest when it cannot
+    /// @throws ConcordException.InvalidRequest if Jackson cannot serialize it
     public static byte[] write(Object object) {
         try {
             byte[] json = MAPPER.writeValueAsBytes(object);

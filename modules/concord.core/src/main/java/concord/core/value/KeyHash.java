@@ -5,9 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
 
-/// The hash of a key's bytes, by secrets that are new in every process: keys come from strangers,
-/// who must not be able to find many that share a hash. Eight bytes at a time are mixed by a
-/// multiplication whose upper half is folded onto its lower (as wyhash and Go's maps do).
+/// Hashes keys with per-process random seeds, so that untrusted clients cannot provoke collisions.
+/// It mixes eight bytes at a time with a folded multiplication, as wyhash and Go's maps do.
 final class KeyHash {
 
     private static final VarHandle LONGS =

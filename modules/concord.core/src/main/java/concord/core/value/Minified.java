@@ -3,12 +3,11 @@ package concord.core.value;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Copies JSON in UTF-8 without its white space, and its texts in their one form: a character
-/// stands for itself unless JSON wants it escaped (RFC 8259, §7). Everything else stays as it is
-/// written.
+/// Copies UTF-8 JSON without white space and normalizes strings, escaping characters only where
+/// JSON requires it (RFC 8259, §7). Everything else is copied verbatim.
 ///
-/// It holds nothing but what is read and what is written, however long a text is. The syntax has to
-/// be right: [Json] sees to it.
+/// It needs no memory beyond the input and the output. The input must have been validated by
+/// [Json].
 final class Minified {
 
     private static final char[] HEX = "0123456789ABCDEF".toCharArray();
@@ -23,12 +22,12 @@ final class Minified {
         this.in = in;
         this.at = from;
         this.out =
-                new byte[to - from]; // no form of a character is longer than the one that is kept
+                new byte[to - from]; // normalization never lengthens the input
     }
 
-    /// The JSON between two places.
+    /// Minifies a slice.
     ///
-    /// @throws HalfPairException when a text has half a surrogate pair
+    /// @throws HalfPairException if a string has an unpaired surrogate
     static byte[] of(byte[] utf8, int from, int to) throws HalfPairException {
         Minified all = new Minified(utf8, from, to);
         while (all.at < to) {
@@ -42,7 +41,7 @@ final class Minified {
         return all.length == all.out.length ? all.out : Arrays.copyOf(all.out, all.length);
     }
 
-    /// What is no character, and so no text.
+    /// Signals an unpaired surrogate.
     static final class HalfPairException extends Exception {
         private static final long serialVersionUID = 1L;
     }
@@ -99,7 +98,7 @@ final class Minified {
         }
     }
 
-    /// The character that begins with this one, which may be half of it.
+    /// Returns the code point that starts with `c`, consuming its low surrogate if needed.
     private String whole(char c) throws HalfPairException {
         if (!Character.isSurrogate(c)) {
             return String.valueOf(c);

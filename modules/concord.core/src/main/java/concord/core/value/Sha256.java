@@ -3,12 +3,12 @@ package concord.core.value;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/// SHA-256 (FIPS 180-4), which every Java has.
+/// SHA-256 (FIPS 180-4), which every JDK provides.
 public final class Sha256 {
 
     private Sha256() {}
 
-    /// A digest of nothing yet.
+    /// Returns a new digest.
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/// The one form of a [Key]: its bytes, and their hash.
+/// The only implementation of [Key]: its bytes and their cached hash.
 public final class StoredKey implements Key {
 
     private final byte[] bytes;
@@ -34,14 +34,14 @@ public final class StoredKey implements Key {
         this.hash = hash;
     }
 
-    /// The key of these bytes; the array is kept, not copied.
+    /// Wraps an array without copying it.
     ///
-    /// @throws ConcordException.InvalidKey when there are none or too many
+    /// @throws ConcordException.InvalidKey if it is empty or too long
     public static StoredKey of(byte[] bytes) {
         return new StoredKey(bytes);
     }
 
-    /// A key again, of the bytes and the hash that it had.
+    /// Rebuilds a key from its bytes and known hash.
     public static StoredKey of(byte[] bytes, int hash) {
         return new StoredKey(bytes, hash);
     }
@@ -50,7 +50,7 @@ public final class StoredKey implements Key {
     ///
     /// @throws ConcordException.InvalidKey when it is empty, too long or has an unpaired surrogate
     public static StoredKey of(String text) {
-        // A long text is refused before its bytes are made: a character has at least one byte.
+        // Reject a long string before encoding it: each character takes at least one byte.
         if (text.length() > MAX_BYTES) {
             throw new ConcordException.InvalidKey(
                     "key has more than " + MAX_BYTES + " bytes, the most allowed");
@@ -72,14 +72,14 @@ public final class StoredKey implements Key {
         return Optional.of(new StoredKey(end));
     }
 
-    /// The hidden form of a key.
+    /// Returns the internal form of a key.
     public static StoredKey of(Key key) {
         return switch (key) {
             case StoredKey stored -> stored;
         };
     }
 
-    /// The bytes themselves, not to be changed.
+    /// Returns the backing array, which must not be modified.
     public byte[] array() {
         return bytes;
     }
@@ -143,7 +143,7 @@ public final class StoredKey implements Key {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /// `String.getBytes` would turn half a surrogate pair into `?` and so make two keys one.
+    /// `String.getBytes` would turn an unpaired surrogate into `?`, making distinct keys collide.
     private static byte[] strictUtf8(String text) {
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));

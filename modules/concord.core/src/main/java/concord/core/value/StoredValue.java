@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// The one form of a [Value]: a kind and its bytes, as they stand in the log and in snapshots.
+/// The only implementation of [Value]: a kind and bytes, as stored in the log and in snapshots.
 public final class StoredValue implements Value {
 
     public static final byte RAW = 0;
@@ -19,7 +19,7 @@ public final class StoredValue implements Value {
     private final byte kind;
     private final byte[] bytes;
 
-    /// Of the value itself, deflated or not.
+    /// The uncompressed length.
     private final int length;
 
     private StoredValue(byte kind, byte[] bytes, int length) {
@@ -38,10 +38,10 @@ public final class StoredValue implements Value {
         return new StoredValue(RAW, bytes, bytes.length);
     }
 
-    /// The value of a kind that was read back; the array is kept, not copied.
+    /// Wraps a deserialized value without copying the array.
     ///
-    /// @param length of the value itself, which differs from that of the bytes when it is deflated
-    /// @throws ConcordException.Damaged when there is no such kind, or the length cannot be
+    /// @param length the uncompressed length
+    /// @throws ConcordException.Damaged if the kind is unknown or the length is impossible
     public static StoredValue of(byte kind, byte[] bytes, int length) {
         if (isDeflated(kind)) {
             Deflated.check(length, bytes.length);
@@ -49,9 +49,9 @@ public final class StoredValue implements Value {
         return new StoredValue(kind, bytes, length);
     }
 
-    /// Whether a value of a kind is deflated, so that its own length has to be known besides.
+    /// Returns whether a kind is compressed, and so is stored with its uncompressed length.
     ///
-    /// @throws ConcordException.Damaged when there is no such kind
+    /// @throws ConcordException.Damaged if the kind is unknown
     public static boolean isDeflated(byte kind) {
         return switch (kind) {
             case RAW, JSON -> false;
@@ -60,7 +60,7 @@ public final class StoredValue implements Value {
         };
     }
 
-    /// The same value deflated, or itself where that saves nothing.
+    /// Returns the compressed form, or this value if compression saves nothing.
     public StoredValue deflated(int level) {
         if (isDeflated(kind)) {
             return this;
@@ -71,34 +71,34 @@ public final class StoredValue implements Value {
                 : new StoredValue(kind == JSON ? JSON_DEFLATED : RAW_DEFLATED, deflated, length);
     }
 
-    /// The same value as it was before it was deflated, or itself where it was not.
+    /// Returns the uncompressed form.
     public StoredValue inflated() {
         return isDeflated(kind) ? new StoredValue(isJson() ? JSON : RAW, array(), length) : this;
     }
 
-    /// The hidden form of a value.
+    /// Returns the internal form of a value.
     public static StoredValue of(Value value) {
         return switch (value) {
             case StoredValue stored -> stored;
         };
     }
 
-    /// The kind as it is written.
+    /// Returns the kind tag.
     public byte kind() {
         return kind;
     }
 
-    /// The bytes as they are written, not to be changed.
+    /// Returns the stored, possibly compressed, bytes. They must not be modified.
     public byte[] stored() {
         return bytes;
     }
 
-    /// How many bytes are written.
+    /// Returns the number of stored bytes.
     public int storedLength() {
         return bytes.length;
     }
 
-    /// The value's own bytes, not to be changed.
+    /// Returns the uncompressed bytes. They must not be modified.
     public byte[] array() {
         return isDeflated(kind) ? Deflated.inflate(bytes, length) : bytes;
     }

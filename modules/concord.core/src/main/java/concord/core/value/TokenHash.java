@@ -6,21 +6,21 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/// SHA-256 of a token's secret: all of it that is ever kept. A secret has 256 random bits, so a
-/// plain hash is as good as a slow one.
+/// The SHA-256 of a token's secret, which is the only form stored. A generated secret has 256
+/// random bits, so a slow password hash would add nothing.
 ///
 /// @param hex 64 hexadecimal digits
 public record TokenHash(String hex) {
 
-    /// How many bytes it has.
+    /// The length of a hash in bytes.
     public static final int BYTES = 32;
 
     private static final int ID_DIGITS = 16;
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{64}");
 
-    /// Checks the form.
+    /// Validates the format.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is malformed
     public TokenHash {
         if (!FORM.matcher(hex).matches()) {
             throw new ConcordException.InvalidRequest(
@@ -28,7 +28,7 @@ public record TokenHash(String hex) {
         }
     }
 
-    /// The hash of what somebody shows as his token.
+    /// Hashes a presented secret.
     public static TokenHash of(String secret) {
         return of(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));
     }
@@ -43,13 +43,13 @@ public record TokenHash(String hex) {
         return HexFormat.of().parseHex(hex);
     }
 
-    /// The id of the token. A part of the hash, so that whoever shows a token is found by it; and
-    /// no help to somebody who looks for the secret.
+    /// Returns the token id. As a prefix of the hash, it can be derived from the secret but does
+    /// not reveal it.
     public String id() {
         return hex.substring(0, ID_DIGITS);
     }
 
-    /// Whether they are the same, found out in a time that does not tell where they differ.
+    /// Compares two hashes in constant time.
     public boolean matches(TokenHash other) {
         return MessageDigest.isEqual(
                 hex.getBytes(StandardCharsets.US_ASCII),

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// A watcher: the next revision to look at, and whether it sleeps until the [WatchDispatcher] wakes
-/// it.
+/// A watcher, implemented as a cursor into the history. Once caught up, it sleeps until the
+/// [WatchDispatcher] wakes it.
 final class Subscription implements Watcher {
 
     private final WatchDispatcher hub;
@@ -25,7 +25,8 @@ final class Subscription implements Watcher {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
 
-    /// The next revision to look at. Behind it, while this sleeps, is nothing that it wants.
+    /// The next revision to read. While the watcher sleeps, no dispatched revision from here on
+    /// matches.
     private long cursor;
 
     private boolean sleeps;
@@ -43,7 +44,7 @@ final class Subscription implements Watcher {
         return filter.wants(key);
     }
 
-    /// How many revisions it has to look at yet; none while it sleeps.
+    /// Returns the number of unread revisions, or 0 while sleeping.
     long lag(long newest) {
         lock.lock();
         try {
@@ -53,7 +54,7 @@ final class Subscription implements Watcher {
         }
     }
 
-    /// Ends the sleep because of a revision. Without effect on one who is awake, or has passed it.
+    /// Wakes the watcher at a revision, unless it is awake or has passed that revision.
     void wake(long revision) {
         lock.lock();
         try {
@@ -84,7 +85,7 @@ final class Subscription implements Watcher {
 
     @Override
     public long passed() {
-        long looked = hub.position(); // before the look at the sleep, which what is wanted ends
+        long looked = hub.position(); // read before `sleeps`, which a match clears
         lock.lock();
         try {
             return sleeps ? Math.max(cursor - 1, looked) : cursor - 1;
@@ -114,7 +115,7 @@ final class Subscription implements Watcher {
         }
     }
 
-    /// Reads on from the history, up to the newest revision.
+    /// Reads the history up to the next match or the newest revision.
     private @Nullable Changes read() {
         while (true) {
             if (closed) {
@@ -131,14 +132,14 @@ final class Subscription implements Watcher {
         }
     }
 
-    /// Sleeps until something that is wanted may have happened.
+    /// Sleeps until a matching change may have occurred.
     ///
-    /// @return false when the time is over before
+    /// @return false on timeout
     private boolean sleep(long nanos) throws InterruptedException {
         if (!sleeps) {
             sleeps = true;
             if (cursor <= machine.counts().revision()) {
-                // It happened between the last look and the sleep, and the hub may have been here.
+                // A revision arrived since the last read and may already have been dispatched.
                 sleeps = false;
                 return true;
             }

@@ -17,12 +17,11 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Wakes watchers when something that they may want has happened.
+/// Wakes watchers when a matching change may have occurred.
 ///
-/// One thread looks at every new revision once, and finds the watchers of its keys: those of one
-/// key and of a prefix by hashing, the rest one by one. A watcher that is still reading history is
-/// left alone; it comes to the new revision by itself. So writers pay nothing for watchers but a
-/// wake-up of this thread, and idle watchers cost nothing at all.
+/// One thread examines each new revision once. It finds key and prefix watchers by hash lookup and
+/// tests the others individually. Watchers that are still reading history need no wake-up. Writers
+/// therefore pay only for waking this thread, and idle watchers do no work.
 public final class WatchDispatcher implements AutoCloseable {
 
     private final StoreMachine machine;
@@ -38,10 +37,10 @@ public final class WatchDispatcher implements AutoCloseable {
     private volatile boolean watched;
     private volatile boolean closed;
 
-    /// The last revision that was looked at.
+    /// The last dispatched revision.
     private long position;
 
-    /// Starts to look.
+    /// Starts the dispatcher thread.
     public WatchDispatcher(StoreMachine machine) {
         this.machine = machine;
         this.position = machine.counts().revision();
@@ -54,9 +53,9 @@ public final class WatchDispatcher implements AutoCloseable {
         thread.start();
     }
 
-    /// Begins a watch.
+    /// Starts a watch.
     ///
-    /// @throws ConcordException.Compacted when it is to begin with a revision that is forgotten
+    /// @throws ConcordException.Compacted if its start revision has been compacted
     public Watcher watch(Watch watch) {
         long oldest = machine.oldestRevision() + 1;
         long first = watch.from().orElse(machine.counts().revision() + 1);
@@ -80,7 +79,7 @@ public final class WatchDispatcher implements AutoCloseable {
         return new ConcordException.Unavailable("the watch is closed");
     }
 
-    /// Forgets a watcher.
+    /// Unregisters a watcher.
     synchronized void remove(Subscription subscription, Watch watch) {
         Range range = watch.range();
         Set<Subscription> place = place(range, false);
@@ -93,7 +92,7 @@ public final class WatchDispatcher implements AutoCloseable {
         }
     }
 
-    /// How far the watcher that is farthest behind has to read on, in revisions.
+    /// Returns the lag of the slowest watcher, in revisions.
     public long lag() {
         List<Subscription> watchers;
         synchronized (this) {
@@ -137,8 +136,8 @@ public final class WatchDispatcher implements AutoCloseable {
                 });
     }
 
-    /// The last revision that was looked at: whoever slept before it and wanted something of it is
-    /// awake.
+    /// Returns the last dispatched revision. Every sleeping watcher with a match up to it has been
+    /// woken.
     synchronized long position() {
         return position;
     }
@@ -155,7 +154,7 @@ public final class WatchDispatcher implements AutoCloseable {
         while (!closed) {
             long newest = machine.counts().revision();
             if (!watched || newest == position) {
-                // Whoever begins to watch or applies an entry after this look ends the park.
+                // A watch started or an entry applied after this check unparks the thread.
                 LockSupport.park(this);
                 passBy();
                 continue;
@@ -169,8 +168,8 @@ public final class WatchDispatcher implements AutoCloseable {
         }
     }
 
-    /// Leaves out what nobody watches. Under the lock: a watch that began between the question and
-    /// the step would sleep through what happened then.
+    /// Skips revisions while there are no watchers. Without the lock, a watch started between the
+    /// check and the skip could miss its wake-up.
     private synchronized void passBy() {
         if (!watched) {
             position = machine.counts().revision();
@@ -182,9 +181,9 @@ public final class WatchDispatcher implements AutoCloseable {
             position++;
             long revision = position;
             if (!machine.changedKeys(revision, key -> wake(key, revision))) {
-                // It was forgotten before it was looked at, and so were all up to the oldest that
-                // is
-                // kept, which after a restore may be very many. Who slept is told when he reads on.
+                // This revision was reclaimed before dispatch. Skip to the oldest retained one,
+                // which may be far ahead after a restore. Watchers detect the compaction on their
+                // next read.
                 position = Math.max(position, Math.min(newest, machine.oldestRevision()));
                 wakeAll(position);
             }

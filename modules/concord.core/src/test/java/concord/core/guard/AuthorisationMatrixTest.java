@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every operation, with every kind of role, inside, outside and across what it is granted: exactly
-/// what is granted is done, and what is not changes nothing.
+/// Runs every operation with every kind of role, inside, outside and across its grants. Exactly the
+/// permitted operations succeed, and the others change nothing.
 class AuthorisationMatrixTest {
 
     /// A role, and what it grants, said in another way than [Grant] does.
@@ -75,7 +75,7 @@ class AuthorisationMatrixTest {
                     new Has("deleter-of-a", "a/", Set.of(DELETE)),
                     REVOKED);
 
-    /// Where an operation is, for somebody who has a grant on `a/`.
+    /// The location of an operation relative to a grant on `a/`.
     record Where(String name, List<Key> keys, Range range, Query query) {
 
         @Override

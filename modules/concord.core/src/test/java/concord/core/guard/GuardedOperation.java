@@ -32,15 +32,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// Everything that can be asked of a member, with what it needs.
+/// An operation and the permissions that it requires.
 ///
-/// @param name what it is
-/// @param scope what the permissions have to hold
+/// @param name its name
+/// @param scope the keys that the permissions must cover
 /// @param needs the permissions
-/// @param call asks for it
+/// @param call runs the operation
 record GuardedOperation(String name, Scope scope, Set<Permission> needs, Call call) {
 
-    /// What permissions have to hold for an operation.
+    /// The keys that an operation's permissions must cover.
     enum Scope {
         /// The keys that it names.
         KEYS,

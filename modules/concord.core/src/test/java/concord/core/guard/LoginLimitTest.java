@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// How often an address may try.
 class LoginLimitTest {
 
-    private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5); // it may run over
+    private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5); // may overflow
     private final LoginLimit limit = new LoginLimit(now::get);
 
     private static SocketAddress at(String address) {

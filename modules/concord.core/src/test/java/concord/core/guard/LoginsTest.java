@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Who is let in, and how those are slowed who are not.
+/// Tests authentication and the throttling of failed attempts.
 class LoginsTest {
 
     private static final Arrival HERE = from("192.0.2.1");

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Commands about few tokens and few roles, so that they meet again.
+/// Generates commands on few tokens and roles, so that they collide.
 public final class RandomAccess {
 
     private static final int SECRETS = 12;

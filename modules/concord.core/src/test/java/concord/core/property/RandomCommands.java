@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Commands as a store might see them in its worst hour: few keys, so that they meet again, among
-/// them the extremes, and values of all sizes.
+/// Generates demanding commands: few keys, so that they collide, including boundary cases, and
+/// values of all sizes.
 public final class RandomCommands {
 
     private static final List<String> DOCUMENTS =

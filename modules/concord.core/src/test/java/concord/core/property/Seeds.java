@@ -3,17 +3,16 @@ package concord.core.property;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Random inputs that can be had again: a property is checked for some seeds in a row, and a
-/// failure names the one that it met.
+/// Checks a property with consecutive seeds and reports the seed of a failure.
 ///
-/// `-Dseed=` makes that seed the first of every row.
+/// `-Dseed=` sets the first seed of every sequence.
 public final class Seeds {
 
     private static final long FIRST = first();
 
     private Seeds() {}
 
-    /// What has to hold for all that a generator may bring.
+    /// A property that must hold for all generated inputs.
     @FunctionalInterface
     public interface Property {
         void check(RandomGenerator random) throws Exception;
@@ -30,7 +29,7 @@ public final class Seeds {
         }
     }
 
-    /// Tells the seed at once: a test that ends the process names none.
+    /// Prints the seed up front, in case a test terminates the JVM.
     private static long first() {
         String given = System.getProperty("seed", "");
         long seed =

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What holds of what.
+/// Tests predicate evaluation.
 class PredicateTest {
 
     private static final String DOCUMENT =

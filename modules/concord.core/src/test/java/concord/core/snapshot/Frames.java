@@ -7,8 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Takes snapshots apart and puts them together again with right checksums, so that a test reaches
-/// what is behind those.
+/// Rebuilds snapshots with valid checksums, so that tests reach the validation of their content.
 public final class Frames {
 
     private static final byte[] MAGIC = "CONCORD\n".getBytes(StandardCharsets.US_ASCII);

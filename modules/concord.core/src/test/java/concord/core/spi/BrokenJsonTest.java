@@ -8,7 +8,7 @@ import concord.core.Value;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is said of JSON that cannot be read.
+/// Tests the messages for malformed JSON.
 class BrokenJsonTest {
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is one JSON value, and what is stored of it.
+/// Tests the validation and normalization of JSON values.
 class JsonTest {
 
     private static final Charset UTF_8 = StandardCharsets.UTF_8;
@@ -85,7 +85,7 @@ class JsonTest {
         assertThrows(ConcordException.InvalidRequest.class, () -> Json.write(Map.of("n", longer)));
     }
 
-    /// What is in the log is applied, whatever was allowed when it came there.
+    /// Logged values must be readable regardless of the limits under which they were accepted.
     @Test
     void whatIsStoredIsReadWithoutLimits() {
         String stored = "{\"" + "é".repeat(30_000) + "\":" + "7".repeat(2_000) + "}";
@@ -300,7 +300,7 @@ class JsonTest {
     private static void refused(String text) {
         assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(text));
         byte[] bytes = text.getBytes(UTF_8);
-        // What has no UTF-8 came here as "?", which may be JSON.
+        // Unencodable characters became "?", which may be valid JSON.
         if (text.equals(new String(bytes, UTF_8))) {
             assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(bytes));
         }

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Quick and slow watchers while transactions go on and history is compacted under them: each hears
-/// all that it wants, once, in order and whole, or is told from where it can hear again.
+/// Runs fast and slow watchers during transactions and compaction. Each must receive all matching
+/// revisions once, in order and complete, or learn where to resume.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WatchersTest {
 
@@ -52,18 +52,18 @@ class WatchersTest {
     private static final int KEYS = 12;
     private static final Duration PATIENCE = Duration.ofMillis(5);
 
-    /// After what silence nothing more comes, once all is written.
+    /// The idle time after the last write that marks the end of a watch.
     private static final Duration SILENCE = Duration.ofSeconds(1);
 
-    /// What a revision did to a key, as the writer knows it.
+    /// The writer's record of a change.
     ///
-    /// @param value none when the key was deleted
+    /// @param value null for a deletion
     private record Done(Key key, @Nullable Value value) {}
 
-    /// What a watcher heard without being cut off.
+    /// The changes of one uninterrupted watch.
     ///
-    /// @param first the revision that it began with
-    /// @param resumed where it began again, after it was cut off; 0 when it never was
+    /// @param first its start revision
+    /// @param resumed the revision at which it resumed after compaction, or 0
     private record Heard(long first, List<Changes> changes, long resumed) {}
 
     private final NavigableMap<Long, List<Done>> log = new TreeMap<>();
@@ -76,8 +76,7 @@ class WatchersTest {
         assertTrue(cut.get() > 0, "the slow ones have to be cut off now and then");
     }
 
-    /// The hub leaves out revisions that nobody watches. A watch that begins just then must not be
-    /// left out with them.
+    /// A watch that starts while the dispatcher skips unwatched revisions must miss nothing.
     @Test
     void aWatchThatBeginsWhileTheHubGoesToSleepMissesNothing() {
         try (Concord concord = Concord.inMemory()) {
@@ -93,8 +92,7 @@ class WatchersTest {
         }
     }
 
-    /// A watch that hears of nothing does not stand still: it can be begun again where it is now,
-    /// whatever was forgotten before.
+    /// A watch without matches still advances, so it can resume after compaction.
     @Test
     void aQuietWatchPassesWhatItDoesNotWant() {
         try (Concord concord = Concord.inMemory()) {
@@ -117,7 +115,7 @@ class WatchersTest {
         }
     }
 
-    /// Whatever the hub is doing at that moment.
+    /// Must hold in every state of the dispatcher.
     @Test
     void aWatchHasNotPassedWhatItIsYetToBring() {
         try (Concord concord = Concord.inMemory()) {

@@ -7,7 +7,7 @@ import concord.core.Role;
 import java.util.List;
 import java.util.Map;
 
-/// The one member of a store in memory, which can have no others.
+/// The fixed single-member cluster of an in-memory store.
 record ClusterOfOne(String node, String name) implements Cluster {
 
     @Override

@@ -21,11 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Raft with one member and no disk: every proposal is committed by being proposed. For tests and
-/// for data that may go with the process.
+/// A single-member engine without persistence, which commits each proposal immediately. Intended
+/// for tests and ephemeral data.
 ///
-/// A lock stands for the log; the proposals' futures are completed in order on a thread of their
-/// own, as every engine does.
+/// A lock orders proposals in place of a log. As in every engine, futures complete in order on a
+/// separate thread.
 public final class MemoryEngine implements Engine {
 
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
@@ -43,12 +43,12 @@ public final class MemoryEngine implements Engine {
     private volatile long index = -1;
     private volatile @Nullable String stopped;
 
-    /// An engine with the clock of the system.
+    /// Creates an engine that uses the system clock.
     public MemoryEngine(Settings settings, Machine machine, Observer observer) {
         this(settings, machine, observer, InstantSource.system());
     }
 
-    /// An engine with a clock of the caller's.
+    /// Creates an engine that uses the given clock.
     public MemoryEngine(
             Settings settings, Machine machine, Observer observer, InstantSource clock) {
         this.machine = machine;
@@ -78,7 +78,7 @@ public final class MemoryEngine implements Engine {
 
     @Override
     public boolean withdraw(Proposal proposal) {
-        return false; // it was applied before the call that proposed it returned
+        return false; // proposals are applied synchronously
     }
 
     private void apply(Proposal proposal) {
