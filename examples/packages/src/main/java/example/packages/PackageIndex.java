@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Parses a dpkg or apt package list, such as `/var/lib/dpkg/status` or the output of
-/// `apt-cache dumpavail`.
+/// Parses a dpkg or apt package list, such as `/var/lib/dpkg/status` or the output of `apt-cache
+/// dumpavail`.
 ///
 /// Each package is a stanza of `Field: text` lines, terminated by an empty line. A line that starts
 /// with a space continues the previous field.

@@ -44,7 +44,7 @@ final class AuditObserver implements Observer, OperationObserver {
             InstantSource clock,
             Path directory,
             FileChannel lock,
-            TailRepair.Place place,
+            TailRepair.ResumePoint resume,
             Journal journal) {
         this.reads = settings.get(AuditProvider.READS);
         this.waits = settings.get(AuditProvider.WHEN_FULL) == AuditProvider.WhenFull.WAIT;
@@ -58,7 +58,7 @@ final class AuditObserver implements Observer, OperationObserver {
                         new LineWriter(
                                 settings.get(Settings.NODE_ID),
                                 settings.get(AuditProvider.KEYS),
-                                place.last()),
+                                resume.last()),
                         journal,
                         clock,
                         settings.get(AuditProvider.SYNC_INTERVAL),
@@ -69,9 +69,9 @@ final class AuditObserver implements Observer, OperationObserver {
                 "audit.open",
                 "ok",
                 "found",
-                place.found().name().toLowerCase(Locale.ROOT),
+                resume.found().name().toLowerCase(Locale.ROOT),
                 "cut_bytes",
-                place.cutBytes());
+                resume.cutBytes());
     }
 
     /// Opens the trail of the member with the given settings.
@@ -83,16 +83,16 @@ final class AuditObserver implements Observer, OperationObserver {
             Files.createDirectories(directory);
             FileChannel lock = lock(directory);
             try {
-                TailRepair.Place place = TailRepair.settle(directory);
-                warn(directory, place);
+                TailRepair.ResumePoint resume = TailRepair.settle(directory);
+                warn(directory, resume);
                 Journal journal =
                         new Journal(
                                 directory,
                                 disk,
                                 settings.get(AuditProvider.FILE_MAX_BYTES),
-                                place,
+                                resume,
                                 Journal.today(clock));
-                return new AuditObserver(settings, clock, directory, lock, place, journal);
+                return new AuditObserver(settings, clock, directory, lock, resume, journal);
             } catch (IOException | RuntimeException e) {
                 lock.close();
                 throw e;
@@ -129,9 +129,9 @@ final class AuditObserver implements Observer, OperationObserver {
                         + ": stop it, or give each its own audit.dir");
     }
 
-    private static void warn(Path directory, TailRepair.Place place) {
+    private static void warn(Path directory, TailRepair.ResumePoint resume) {
         System.Logger log = System.getLogger("concord.audit");
-        switch (place.found()) {
+        switch (resume.found()) {
             case NEW, WHOLE -> {
                 // nothing to report
             }
@@ -140,8 +140,8 @@ final class AuditObserver implements Observer, OperationObserver {
                             WARNING,
                             "A crash interrupted the last write to the audit trail: {0,number,#}"
                                     + " bytes were removed from the end of {1}.",
-                            place.cutBytes(),
-                            place.newest().map(TrailFile::toString).orElse(""));
+                            resume.cutBytes(),
+                            resume.newest().map(TrailFile::toString).orElse(""));
             case BROKEN ->
                     log.log(
                             ERROR,
@@ -181,7 +181,7 @@ final class AuditObserver implements Observer, OperationObserver {
                 }
             };
         }
-        takePlace();
+        reserveSlot();
         if (call.kind().nature() == Nature.READ) {
             // A stream may stay open indefinitely, so it must not hold a slot.
             queue.free(1);
@@ -201,7 +201,7 @@ final class AuditObserver implements Observer, OperationObserver {
         return AuditWriter.micros(clock.instant());
     }
 
-    private void takePlace() {
+    private void reserveSlot() {
         String failure = writer.failure();
         if (failure == null && queue.tryTake()) {
             return;

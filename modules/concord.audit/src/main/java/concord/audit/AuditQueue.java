@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Adding costs one compare-and-set, and wakes the writer only if it is idle.
 final class AuditQueue {
 
-    private final int places;
+    private final int capacity;
     private final AtomicInteger taken = new AtomicInteger();
 
     /// The top of a stack linked from newest to oldest.
@@ -27,19 +27,19 @@ final class AuditQueue {
 
     private volatile @Nullable Thread sleeper;
 
-    AuditQueue(int places) {
-        this.places = places;
+    AuditQueue(int capacity) {
+        this.capacity = capacity;
     }
 
     /// Reserves a slot if one is free.
     boolean tryTake() {
-        return tryTake(places);
+        return tryTake(capacity);
     }
 
     /// Reserves a slot from twice the normal capacity, for events that should neither wait nor be
     /// lost.
     boolean tryTakeBeyond() {
-        return tryTake((int) Math.min(2L * places, Integer.MAX_VALUE));
+        return tryTake((int) Math.min(2L * capacity, Integer.MAX_VALUE));
     }
 
     private boolean tryTake(int limit) {

@@ -60,7 +60,7 @@ final class AuditWriter implements Runnable {
     private int pending;
 
     /// The number of slots to free once they are written.
-    private int pendingPlaces;
+    private int pendingSlots;
 
     AuditWriter(
             AuditQueue queue,
@@ -196,13 +196,13 @@ final class AuditWriter implements Runnable {
             }
             case AuditEvent.Told told -> tell(told);
             case AuditEvent.Mark mark -> {
-                pendingPlaces++;
+                pendingSlots++;
                 flush();
                 carryOut(mark);
                 return;
             }
         }
-        pendingPlaces++;
+        pendingSlots++;
         if (lines.text().length() >= BATCH_BYTES) {
             flush();
         }
@@ -290,8 +290,8 @@ final class AuditWriter implements Runnable {
                 sync();
             }
         }
-        queue.free(pendingPlaces);
-        pendingPlaces = 0;
+        queue.free(pendingSlots);
+        pendingSlots = 0;
     }
 
     private void sync() {

@@ -82,10 +82,10 @@ record Head(AuditAnchor base, AuditAnchor last) {
     }
 
     /// The head file, open for writing.
-    static final class Place implements AutoCloseable {
+    static final class Writer implements AutoCloseable {
         private final Disk.File file;
 
-        Place(Disk disk, Path directory) throws IOException {
+        Writer(Disk disk, Path directory) throws IOException {
             this.file =
                     disk.open(
                             directory.resolve(NAME),

@@ -23,7 +23,7 @@ final class Journal implements AutoCloseable {
     private final Path directory;
     private final Disk disk;
     private final long fileMaxBytes;
-    private final Head.Place headPlace;
+    private final Head.Writer headWriter;
     private TrailFile name;
     private Disk.File file;
     private long size;
@@ -34,31 +34,36 @@ final class Journal implements AutoCloseable {
     /// Opens the trail for appending.
     ///
     /// @param today the date for a new file, unless a later file exists
-    Journal(Path directory, Disk disk, long fileMaxBytes, TailRepair.Place place, LocalDate today)
+    Journal(
+            Path directory,
+            Disk disk,
+            long fileMaxBytes,
+            TailRepair.ResumePoint resume,
+            LocalDate today)
             throws IOException {
         this.directory = directory;
         this.disk = disk;
         this.fileMaxBytes = fileMaxBytes;
-        this.base = place.base();
-        this.synced = place.last();
-        this.appended = place.last();
-        Optional<TailRepair.End> end = place.end();
+        this.base = resume.base();
+        this.synced = resume.last();
+        this.appended = resume.last();
+        Optional<TailRepair.End> end = resume.end();
         if (end.isPresent()) {
             this.name = end.get().file();
             this.size = end.get().size();
             this.file = disk.open(name.in(directory), StandardOpenOption.WRITE);
         } else {
             this.name =
-                    place.newest()
+                    resume.newest()
                             .filter(newest -> !newest.day().isBefore(today))
                             .map(TrailFile::next)
                             .orElse(new TrailFile(today, 0));
             this.file = create();
         }
         try {
-            this.headPlace = new Head.Place(disk, directory);
+            this.headWriter = new Head.Writer(disk, directory);
             noteHead();
-            headPlace.force();
+            headWriter.force();
             forceDirectory();
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -100,7 +105,7 @@ final class Journal implements AutoCloseable {
     /// Appends whole lines.
     ///
     /// @param last the last of them
-    void append(Text lines, AuditAnchor last) throws IOException {
+    void append(JsonBuffer lines, AuditAnchor last) throws IOException {
         file.write(ByteBuffer.wrap(lines.array(), 0, lines.length()), size);
         size += lines.length();
         appended = last;
@@ -119,7 +124,7 @@ final class Journal implements AutoCloseable {
     }
 
     private void noteHead() throws IOException {
-        headPlace.write(new Head(base, synced));
+        headWriter.write(new Head(base, synced));
     }
 
     /// Closes the current file and starts the next.
@@ -140,7 +145,7 @@ final class Journal implements AutoCloseable {
         file.close();
         file = next;
         size = 0;
-        headPlace.force();
+        headWriter.force();
         forceDirectory();
     }
 
@@ -161,7 +166,7 @@ final class Journal implements AutoCloseable {
         if (last.isPresent() && last.get().sequence() > base.sequence()) {
             base = last.get();
             noteHead();
-            headPlace.force();
+            headWriter.force();
         }
         for (TrailFile gone : old) {
             Files.deleteIfExists(gone.in(directory));
@@ -182,9 +187,9 @@ final class Journal implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (Disk.File open = file;
-                headPlace) {
+                headWriter) {
             open.force();
-            headPlace.force();
+            headWriter.force();
         }
     }
 }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /// A cursor over a file's lines, which exposes each as a slice of a bounded buffer.
 interface LineSource extends AutoCloseable {
 
-    /// An upper bound on line length. A line has fewer than ten strings, which [Text#string]
+    /// An upper bound on line length. A line has fewer than ten strings, which [JsonBuffer#string]
     /// truncates to 1024 bytes, and escaping expands each at most sixfold.
     int LINE_MAX_BYTES = 1 << 16;
 

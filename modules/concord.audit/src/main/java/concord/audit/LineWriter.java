@@ -36,7 +36,7 @@ final class LineWriter {
     private final boolean keys;
     private final MessageDigest sha256 = sha256();
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
-    private final Text text = new Text();
+    private final JsonBuffer text = new JsonBuffer();
 
     private long sequence;
     private byte[] previous;
@@ -62,7 +62,7 @@ final class LineWriter {
     }
 
     /// The lines since [#clear()].
-    Text text() {
+    JsonBuffer text() {
         return text;
     }
 

@@ -46,7 +46,7 @@ final class TailRepair {
     /// @param newest the newest file
     /// @param found the state of the trail
     /// @param cutBytes the number of bytes truncated
-    record Place(
+    record ResumePoint(
             AuditAnchor base,
             AuditAnchor last,
             Optional<End> end,
@@ -64,7 +64,7 @@ final class TailRepair {
     }
 
     /// Finds the resume point and truncates a torn tail.
-    static Place settle(Path directory) throws IOException {
+    static ResumePoint settle(Path directory) throws IOException {
         return new TailRepair(directory, Head.read(directory)).settle(TrailFile.list(directory));
     }
 
@@ -86,12 +86,12 @@ final class TailRepair {
         return Optional.empty();
     }
 
-    private Place settle(List<TrailFile> files) throws IOException {
+    private ResumePoint settle(List<TrailFile> files) throws IOException {
         AuditAnchor base = head.map(Head::base).orElse(AuditAnchor.GENESIS);
         AuditAnchor known = head.map(Head::last).orElse(AuditAnchor.GENESIS);
         if (files.isEmpty()) {
             Found found = known.sequence() > base.sequence() ? Found.BROKEN : Found.NEW;
-            return new Place(base, known, Optional.empty(), Optional.empty(), found, 0);
+            return new ResumePoint(base, known, Optional.empty(), Optional.empty(), found, 0);
         }
         TrailFile newest = files.getLast();
         Path path = newest.in(directory);
@@ -107,7 +107,7 @@ final class TailRepair {
         if (cut > 0) {
             cut(path, scan, size);
         }
-        return new Place(
+        return new ResumePoint(
                 base,
                 scan.last(),
                 Optional.of(new End(newest, scan.end())),
@@ -116,8 +116,8 @@ final class TailRepair {
                 cut);
     }
 
-    private static Place broken(AuditAnchor base, AuditAnchor last, TrailFile newest) {
-        return new Place(base, last, Optional.empty(), Optional.of(newest), Found.BROKEN, 0);
+    private static ResumePoint broken(AuditAnchor base, AuditAnchor last, TrailFile newest) {
+        return new ResumePoint(base, last, Optional.empty(), Optional.of(newest), Found.BROKEN, 0);
     }
 
     /// Returns whether a crash occurred between creating the first file and the head, before any

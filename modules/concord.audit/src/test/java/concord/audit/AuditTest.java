@@ -264,7 +264,7 @@ class AuditTest {
     }
 
     private static byte[] utf8(String value) {
-        Text text = new Text().string(value);
+        JsonBuffer text = new JsonBuffer().string(value);
         return Arrays.copyOf(text.array(), text.length());
     }
 

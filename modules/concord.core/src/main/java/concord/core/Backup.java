@@ -15,9 +15,9 @@ import java.util.Optional;
 /// @param logTime the log time of that revision
 /// @param keys the number of keys
 /// @param stateHash the hash of its content, in hexadecimal; a backup of a store that was restored
-///     from this backup has the same hash
+///   from this backup has the same hash
 /// @param problem why the file is unusable, if that is evident without reading all of it; the
-///     components that describe its content are then empty
+///   components that describe its content are then empty
 public record Backup(
         String name,
         long bytes,

@@ -70,11 +70,11 @@ public interface Cluster {
     /// @param id its `node.id`
     /// @param address its Raft address as the other members reach it, `host:port`
     /// @throws ConcordException.InvalidRequest if the cluster is at its maximum size, or the
-    ///     address is invalid
+    ///   address is invalid
     /// @throws ConcordException.ConditionFailed if the name is taken, or the membership changes
-    ///     concurrently
+    ///   concurrently
     /// @throws ConcordException.Unavailable if the new member is unreachable, belongs to another
-    ///     cluster, or does not catch up
+    ///   cluster, or does not catch up
     void add(String id, String address);
 
     /// Removes a member, which then stops. A leader transfers leadership before it is removed.
@@ -88,9 +88,9 @@ public interface Cluster {
     /// @throws ConcordException.NotFound if there is no member `id`
     /// @throws ConcordException.InvalidRequest if the address is invalid
     /// @throws ConcordException.ConditionFailed if the new name is taken, or the membership changes
-    ///     concurrently
+    ///   concurrently
     /// @throws ConcordException.Unavailable if the new member is unreachable, belongs to another
-    ///     cluster, or does not catch up
+    ///   cluster, or does not catch up
     void replace(String id, String newId, String address);
 
     /// Transfers leadership to a member.

@@ -29,8 +29,8 @@ public sealed interface Condition {
         return new Numbered(Target.VERSION, Comparison.EQUAL, version);
     }
 
-    /// Requires a field of the key's JSON value to satisfy a comparison, as in
-    /// `field("/version", LESS, Value.of(2))`.
+    /// Requires a field of the key's JSON value to satisfy a comparison, as in `field("/version",
+    /// LESS, Value.of(2))`.
     ///
     /// @throws ConcordException.InvalidRequest if `pointer` is not a JSON Pointer
     static Condition field(String pointer, Comparison comparison, Value operand) {

@@ -12,7 +12,7 @@ public interface Indexes {
     /// blocks writes while it is built.
     ///
     /// @throws ConcordException.ConditionFailed if a different index has this name, or existing
-    ///     entries violate uniqueness
+    ///   entries violate uniqueness
     void create(Index index);
 
     /// Drops an index.

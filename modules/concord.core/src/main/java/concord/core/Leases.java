@@ -10,7 +10,7 @@ public interface Leases {
     /// Grants a lease. Its id is the revision of the grant.
     ///
     /// @throws ConcordException.InvalidRequest if `ttl` is not positive or exceeds
-    ///     [Lifetime#LONGEST_TTL]
+    ///   [Lifetime#LONGEST_TTL]
     Lease grant(Duration ttl);
 
     /// Renews a lease for its full TTL, starting now.

@@ -7,9 +7,9 @@ import java.util.Optional;
 ///
 /// @param entries the entries, in the order of the range
 /// @param next the cursor to pass to [Range#after], which is the last key of this page; empty on
-///     the last page
+///   the last page
 /// @param revision the revision that was read; pass it to [Range#at] to read further pages from the
-///     same snapshot
+///   same snapshot
 public record Page(List<Entry> entries, Optional<Key> next, long revision) implements Result {
 
     /// Keeps a copy of the list.

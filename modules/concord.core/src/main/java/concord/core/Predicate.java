@@ -27,7 +27,7 @@ public sealed interface Predicate {
     /// Matches if a field satisfies a comparison.
     ///
     /// @throws ConcordException.InvalidRequest if `pointer` is not a JSON Pointer, or the operand
-    ///     is raw bytes
+    ///   is raw bytes
     static Predicate field(String pointer, Comparison comparison, Value operand) {
         return new Compare(pointer, comparison, operand);
     }

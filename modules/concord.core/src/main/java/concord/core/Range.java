@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 /// @param toInclusive whether the upper bound is inclusive
 /// @param descending whether results are in descending key order
 /// @param limit the maximum number of entries; by default [#PAGE_ENTRIES] for a page and unlimited
-///     for a stream
+///   for a stream
 /// @param after the page cursor: results start after this key, in the direction of iteration
 /// @param keysOnly whether values are omitted
 /// @param revision the revision to read at; defaults to the latest

@@ -273,7 +273,7 @@ public final class Setting<T> {
     /// Parses and validates a value.
     ///
     /// @throws ConcordException.InvalidRequest if it is invalid; the message names the setting and
-    ///     the allowed values
+    ///   the allowed values
     public T parse(String text) {
         try {
             T value = parser.apply(Typed.text(text));

@@ -271,7 +271,7 @@ public final class Settings {
     ///
     /// @param texts the values by setting name
     /// @throws ConcordException.InvalidRequest if a name is unknown or a value is invalid; the
-    ///     message lists all errors, one per line
+    ///   message lists all errors, one per line
     public static Settings parse(Map<String, String> texts) {
         Map<String, Setting<?>> known = new TreeMap<>();
         known().forEach(setting -> known.put(setting.name(), setting));
@@ -330,7 +330,7 @@ public final class Settings {
 
         /// Sets one setting.
         ///
-        /// @throws ConcordException.InvalidRequest when the value is not allowed
+        /// @throws ConcordException.InvalidRequest if the value is not allowed
         public <T> Builder set(Setting<T> setting, T value) {
             Object checked = setting.checked(value);
             values.put(setting.name(), checked);

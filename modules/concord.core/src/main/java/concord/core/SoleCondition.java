@@ -8,7 +8,7 @@ final class SoleCondition {
     /// Returns the condition of a write after `next` is set. [Condition#ALWAYS] clears it.
     ///
     /// @throws ConcordException.InvalidRequest if `next` would silently replace a different
-    ///     condition
+    ///   condition
     static Condition of(Condition given, Condition next) {
         boolean isForgotten =
                 !given.equals(Condition.ALWAYS)

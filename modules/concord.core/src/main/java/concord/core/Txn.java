@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param success the operations to run if all conditions hold
 /// @param failure the operations to run otherwise
 /// @param idempotencyKey makes a retry return the original result instead of running again; results
-///     are retained for 15 minutes, up to the newest 100,000 and 64 MiB in total
+///   are retained for 15 minutes, up to the newest 100,000 and 64 MiB in total
 public record Txn(
         List<Compare> compares,
         List<Operation> success,
@@ -50,8 +50,8 @@ public record Txn(
 
     /// Keeps copies of the lists.
     ///
-    /// @throws ConcordException.InvalidRequest when an operation reads as of a past revision, or
-    ///   the idempotency key is empty or too long
+    /// @throws ConcordException.InvalidRequest if an operation reads as of a past revision, or the
+    ///   idempotency key is empty or too long
     public Txn {
         compares = List.copyOf(compares);
         success = List.copyOf(success);

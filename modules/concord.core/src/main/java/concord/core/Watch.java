@@ -14,14 +14,14 @@ import java.util.Set;
 /// @param types the types of change to deliver
 /// @param pattern an RE2 regular expression to find in keys; anchor it with `^` and `$`
 /// @param from the first revision to deliver, at most the store's next revision, which is the
-///     default; past revisions are replayed from the history
+///   default; past revisions are replayed from the history
 public record Watch(
         Range range, Set<Change.Type> types, Optional<String> pattern, OptionalLong from) {
 
     /// Validates the components.
     ///
     /// @throws ConcordException.InvalidRequest if the range specifies anything but bounds, `types`
-    ///     is empty, the revision is not positive, or the pattern is invalid
+    ///   is empty, the revision is not positive, or the pattern is invalid
     public Watch {
         types = Set.copyOf(types);
         if (types.isEmpty()) {

@@ -16,14 +16,14 @@ public interface Watcher extends AutoCloseable {
     ///
     /// @throws ConcordException.Compacted if that revision has been compacted
     /// @throws ConcordException.Unavailable if the watcher or the store is closed, or the thread is
-    ///     interrupted
+    ///   interrupted
     Changes next();
 
     /// Like [#next()], but returns empty if no change arrives within the given timeout.
     ///
     /// @throws ConcordException.Compacted if the next revision has been compacted
     /// @throws ConcordException.Unavailable if the watcher or the store is closed, or the thread is
-    ///     interrupted
+    ///   interrupted
     Optional<Changes> poll(Duration patience);
 
     /// Returns the revision up to which all matching changes have been delivered. A watch that

@@ -48,7 +48,7 @@ public final class Histories {
     /// Searches for a linearization.
     ///
     /// @param limit the number of configurations to explore per group of keys before leaving it
-    ///     undecided
+    ///   undecided
     public static Findings checkOrder(History history, int limit) {
         List<String> violations = new ArrayList<>();
         List<String> undecided = new ArrayList<>();

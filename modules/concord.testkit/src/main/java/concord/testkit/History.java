@@ -36,7 +36,7 @@ public final class History {
     /// @param client the client's id
     /// @param start the invocation time, in nanoseconds since the history began
     /// @param end the time of the response or of giving up; an unanswered call may take effect
-    ///     later
+    ///   later
     /// @param answer the response, if any
     public record Call(
             int client, Ask ask, long start, long end, Outcome outcome, @Nullable Answer answer) {

@@ -57,7 +57,7 @@ public final class Linearizability {
     ///
     /// @param start the invocation time, on a clock shared by all callers
     /// @param end the response time; a call without a response may take effect at any later time,
-    ///     or never
+    ///   or never
     /// @param output the response, if any
     public record Call<I, O>(long start, long end, I input, Optional<O> output) {
 
@@ -93,7 +93,7 @@ public final class Linearizability {
     ///
     /// @param decision the conclusion
     /// @param order the linearization, or the longest valid prefix found; it includes calls of
-    ///     unknown outcome only where needed
+    ///   unknown outcome only where needed
     /// @param stuck the calls that were candidates to extend that prefix
     public record Verdict<I, O>(Decision decision, List<Call<I, O>> order, List<Call<I, O>> stuck) {
 

@@ -33,7 +33,7 @@ final class LinearizabilitySearch<S, I, O> {
     /// The memoization key: the search state except for the set of placed calls of unknown outcome.
     ///
     /// @param last the call of unknown outcome placed last and the state before it, which constrain
-    ///     the next call
+    ///   the next call
     private record Configuration<S>(CallOrder.Placed placed, S state, @Nullable Last<S> last) {}
 
     private record Last<S>(int number, S before) {}

@@ -65,7 +65,7 @@ public final class Authority {
     /// Uses an existing CA.
     ///
     /// @throws ConcordException.OpenFailed if the certificate is not a CA certificate, or its key
-    ///     is not an EC key
+    ///   is not an EC key
     public Authority(KeyedCertificate own) {
         X509Certificate certificate = own.certificate();
         if (certificate.getBasicConstraints() < 0 || !own.key().getAlgorithm().equals("EC")) {

@@ -15,7 +15,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
     /// Reads the first certificate and the private key from two PEM files.
     ///
     /// @throws ConcordException.OpenFailed if a file is unusable, or the key does not match the
-    ///     certificate
+    ///   certificate
     public static KeyedCertificate read(TlsFile certificate, TlsFile key) {
         KeyedCertificate read =
                 new KeyedCertificate(

@@ -15,7 +15,7 @@ final class PemCertificates {
 
     /// All certificates of the file, at least one.
     ///
-    /// @throws ConcordException.OpenFailed when there is none, or one is damaged
+    /// @throws ConcordException.OpenFailed if there is none, or one is damaged
     static List<X509Certificate> read(TlsFile of) {
         PemFile file = PemFile.read(of);
         List<X509Certificate> certificates = new ArrayList<>();

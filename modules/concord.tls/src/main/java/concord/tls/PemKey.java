@@ -18,7 +18,7 @@ final class PemKey {
     /// Reads the first key in the file.
     ///
     /// @throws ConcordException.OpenFailed if it is missing or unsupported; the message explains
-    ///     how to convert it
+    ///   how to convert it
     static PrivateKey read(TlsFile of) {
         PemFile file = PemFile.read(of);
         for (PemFile.Block block : file.blocks()) {

@@ -33,7 +33,7 @@ public final class ReloadingFiles {
     record Loaded(long generation, TlsMaterial material) {}
 
     /// @param identity the file key, if available, which detects a replacement with the same size
-    ///     and timestamp
+    ///   and timestamp
     private record Stamp(FileTime modified, long size, @Nullable Object identity) {}
 
     private record Kept(Loaded newest, Optional<Loaded> before) {}

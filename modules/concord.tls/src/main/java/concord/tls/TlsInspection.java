@@ -28,7 +28,7 @@ public final class TlsInspection {
     /// Reads the files.
     ///
     /// @throws ConcordException.OpenFailed if a file is unusable, or the key does not match the
-    ///     certificate
+    ///   certificate
     public static TlsInspection of(TlsFiles files) {
         return new TlsInspection(TlsMaterial.read(files));
     }

@@ -36,7 +36,7 @@ record TlsMaterial(
     /// Reads the files.
     ///
     /// @throws ConcordException.OpenFailed if a file is unusable, or the key does not match the
-    ///     certificate
+    ///   certificate
     static TlsMaterial read(TlsFiles files) {
         List<X509Certificate> chain = certificates(files.certificate());
         Optional<PrivateKey> key = files.key().map(PemKey::read);

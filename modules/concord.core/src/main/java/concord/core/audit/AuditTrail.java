@@ -27,7 +27,7 @@ public interface AuditTrail {
     /// Verifies the hash chain and checks it against anchors saved earlier.
     ///
     /// @param known anchors that the chain must match where their lines are retained; anchors
-    ///     stored out of this machine's reach also reveal a trail that was rewritten entirely
+    ///   stored out of this machine's reach also reveal a trail that was rewritten entirely
     AuditVerdict verify(Collection<AuditAnchor> known);
 
     /// Computes statistics by reading the whole trail.
@@ -36,7 +36,7 @@ public interface AuditTrail {
     /// Closes the current file and starts a new one.
     ///
     /// @throws concord.core.ConcordException.Unavailable if no member is writing the trail, or an
-    ///     I/O error occurs
+    ///   I/O error occurs
     void rotate();
 
     /// Returns the writer's counters since the member was opened. Performs no I/O.

@@ -10,9 +10,9 @@ import java.util.Optional;
 /// @param first the sequence number of the first line, or 0 if the trail is empty
 /// @param last the anchor of the last valid line; save it where this machine cannot change it
 /// @param unfinishedBytes the length of a partial last line, which is being written or was torn by
-///     a crash; the member truncates a torn line at its next start
+///   a crash; the member truncates a torn line at its next start
 /// @param unchecked the anchors that precede the oldest retained line; verification cannot tell
-///     whether retention or tampering removed their lines
+///   whether retention or tampering removed their lines
 /// @param fault the first fault, or empty if the chain is intact
 public record AuditVerdict(
         int files,

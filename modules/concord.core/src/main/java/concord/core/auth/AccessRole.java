@@ -34,7 +34,7 @@ public record AccessRole(String name, List<Grant> grants) {
 
     /// Keeps a copy.
     ///
-    /// @throws ConcordException.InvalidRequest when the name is not allowed, or there are no grants
+    /// @throws ConcordException.InvalidRequest if the name is not allowed, or there are no grants
     ///   or too many
     public AccessRole {
         grants = List.copyOf(grants);

@@ -15,7 +15,7 @@ public record Grant(Set<Permission> permissions, Optional<Key> prefix) {
 
     /// Keeps a copy.
     ///
-    /// @throws ConcordException.InvalidRequest when it permits nothing
+    /// @throws ConcordException.InvalidRequest if it permits nothing
     public Grant {
         permissions = Set.copyOf(permissions);
         if (permissions.isEmpty()) {

@@ -28,7 +28,7 @@ public record Token(
 
     /// Keeps a copy.
     ///
-    /// @throws ConcordException.InvalidRequest when the name or the roles are not allowed
+    /// @throws ConcordException.InvalidRequest if the name or the roles are not allowed
     public Token {
         roles = List.copyOf(roles);
         check(name, roles);

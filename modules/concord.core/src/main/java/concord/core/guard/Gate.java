@@ -48,7 +48,7 @@ public final class Gate {
         return known;
     }
 
-    /// @throws ConcordException.Unauthorized when a token has expired
+    /// @throws ConcordException.Unauthorized if a token has expired
     void requireAlive(Known known) {
         if (!known.isAliveAt(clock.get())) {
             throw invalid();

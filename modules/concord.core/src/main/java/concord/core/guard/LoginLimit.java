@@ -19,18 +19,18 @@ public final class LoginLimit {
 
     private static final int IPV6_NETWORK_BYTES = 8;
 
-    private final Pace pace;
+    private final KeyedRateLimiter limiter;
 
     /// @param nanoTime a monotonic clock
     public LoginLimit(LongSupplier nanoTime) {
-        this.pace = new Pace(BURST, 1, nanoTime);
+        this.limiter = new KeyedRateLimiter(BURST, 1, nanoTime);
     }
 
     /// Takes a permit for an address.
     ///
     /// @return whether one was available
     public boolean take(SocketAddress remote) {
-        return pace.take(address(remote));
+        return limiter.take(address(remote));
     }
 
     /// Returns the rate-limiting key of an address in readable form.

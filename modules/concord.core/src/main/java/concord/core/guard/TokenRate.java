@@ -11,23 +11,23 @@ import java.util.function.LongSupplier;
 public final class TokenRate {
 
     private final int perSecond;
-    private final Optional<Pace> pace;
+    private final Optional<KeyedRateLimiter> limiter;
 
     /// @param perSecond the calls per second, or 0 for unlimited
     /// @param nanoTime a monotonic clock
     public TokenRate(int perSecond, LongSupplier nanoTime) {
         this.perSecond = perSecond;
-        this.pace =
+        this.limiter =
                 perSecond == 0
                         ? Optional.empty()
-                        : Optional.of(new Pace(perSecond, perSecond, nanoTime));
+                        : Optional.of(new KeyedRateLimiter(perSecond, perSecond, nanoTime));
     }
 
     /// Counts a call.
     ///
-    /// @throws ConcordException.Overloaded when there were too many
+    /// @throws ConcordException.Overloaded if there were too many
     void take(Token token) {
-        if (pace.isPresent() && !pace.get().take(token.id())) {
+        if (limiter.isPresent() && !limiter.get().take(token.id())) {
             throw new ConcordException.Overloaded(
                     "token '"
                             + token.name()

@@ -77,7 +77,7 @@ final class IdempotencyRecords implements SnapshotSection {
     /// Looks up the reply recorded for a key.
     ///
     /// @return the reply, null if there is none, or a refusal if the key was used for a different
-    ///     command
+    ///   command
     @Nullable Reply find(String key, Command command) {
         Answer answer = answers.get(key);
         if (answer == null) {

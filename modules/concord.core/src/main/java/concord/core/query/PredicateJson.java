@@ -95,8 +95,7 @@ public final class PredicateJson {
 
     private static Comparison comparison(String sign, String path) {
         return Comparison.ofSign(sign)
-                .orElseThrow(() ->
-                        refused(path, "'op' is '" + sign + "'; there are " + OPERATORS));
+                .orElseThrow(() -> refused(path, "'op' is '" + sign + "'; there are " + OPERATORS));
     }
 
     private static List<Predicate> list(JsonNode tree, String path) {

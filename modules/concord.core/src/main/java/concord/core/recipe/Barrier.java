@@ -44,7 +44,7 @@ public final class Barrier {
     ///
     /// @return false on timeout, after which this process is not counted
     public boolean await(Duration patience) {
-        long deadline = Place.deadline(patience);
+        long deadline = QueueEntry.deadline(patience);
         try (KeptLease lease = KeptLease.grant(store, ttl)) {
             store.put(Put.of(prefix + lease.id(), Value.json("null")).lease(lease.id()));
             while (true) {

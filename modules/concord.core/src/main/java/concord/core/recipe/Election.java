@@ -18,7 +18,7 @@ public final class Election {
     /// Creates a handle to the named election.
     ///
     /// @param name the name; its keys are stored under `elections/NAME/`, so no other election may
-    ///     be named `NAME/…`, or its candidates would be counted in this one
+    ///   be named `NAME/…`, or its candidates would be counted in this one
     /// @param ttl how long a dead leader retains leadership
     public Election(Store store, String name, Duration ttl) {
         this.store = store;
@@ -31,46 +31,46 @@ public final class Election {
     /// @param candidate the identity that [#leader()] reports
     /// @return the leadership, or empty on timeout
     public Optional<Leadership> campaign(String candidate, Duration patience) {
-        return Place.acquire(store, prefix, Value.of(candidate), ttl, 1, patience)
+        return QueueEntry.acquire(store, prefix, Value.of(candidate), ttl, 1, patience)
                 .map(Leadership::new);
     }
 
     /// Returns the identity of the current leader, if any.
     public Optional<String> leader() {
-        return Place.first(store, prefix).map(said -> said.as(String.class));
+        return QueueEntry.first(store, prefix).map(said -> said.as(String.class));
     }
 
     /// A held leadership, which is kept alive until closed.
     public static final class Leadership implements AutoCloseable {
 
-        private final Place place;
+        private final QueueEntry queued;
 
-        private Leadership(Place place) {
-            this.place = place;
+        private Leadership(QueueEntry queued) {
+            this.queued = queued;
         }
 
         /// Returns the fencing token, which is greater than that of every previous leader.
         public long token() {
-            return place.revision();
+            return queued.revision();
         }
 
         /// Returns whether leadership is certain to be held. This turns false once no keep-alive
         /// has been acknowledged for the TTL, by the local clock, which is before another candidate
         /// can be elected.
         public boolean isHeld() {
-            return place.isKept();
+            return queued.isKept();
         }
 
         /// Registers an action to run on its own thread when leadership is lost, or immediately if
         /// it already is. Resigning does not trigger it.
         public void onLost(Runnable action) {
-            place.onLost(action);
+            queued.onLost(action);
         }
 
         /// Resigns.
         @Override
         public void close() {
-            place.close();
+            queued.close();
         }
     }
 }

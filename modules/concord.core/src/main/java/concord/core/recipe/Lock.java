@@ -28,7 +28,7 @@ public final class Lock {
     /// Creates a handle to the named lock.
     ///
     /// @param name the name; its keys are stored under `locks/NAME/`, so no other lock may be named
-    ///     `NAME/…`, or its holder and waiters would be counted in this one
+    ///   `NAME/…`, or its holder and waiters would be counted in this one
     /// @param ttl how long the lock stays held after the holder's process dies
     public Lock(Store store, String name, Duration ttl) {
         this(store, name, ttl, "");
@@ -50,7 +50,7 @@ public final class Lock {
     /// Returns the identity of the holder, or empty if the lock is free. An anonymous holder is
     /// reported as the empty string.
     public Optional<String> holder() {
-        return Place.first(store, "locks/" + name + "/")
+        return QueueEntry.first(store, "locks/" + name + "/")
                 .map(said -> Optional.ofNullable(said.as(String.class)).orElse(""));
     }
 
@@ -58,7 +58,7 @@ public final class Lock {
     ///
     /// @return the held lock, or empty on timeout
     public Optional<Held> acquire(Duration patience) {
-        return Place.acquire(
+        return QueueEntry.acquire(
                         store,
                         "locks/" + name + "/",
                         holder.isEmpty() ? Value.json("null") : Value.of(holder),
@@ -78,34 +78,34 @@ public final class Lock {
     /// A held lock, which is kept alive until closed.
     public static final class Held implements AutoCloseable {
 
-        private final Place place;
+        private final QueueEntry queued;
 
-        Held(Place place) {
-            this.place = place;
+        Held(QueueEntry queued) {
+            this.queued = queued;
         }
 
         /// Returns the fencing token, which is greater than that of every previous holder.
         public long token() {
-            return place.revision();
+            return queued.revision();
         }
 
         /// Returns whether the lock is certain to be held. This turns false once no keep-alive has
         /// been acknowledged for the TTL, by the local clock, which is before another process can
         /// acquire it.
         public boolean isHeld() {
-            return place.isKept();
+            return queued.isKept();
         }
 
         /// Registers an action to run on its own thread when the lock is lost, or immediately if it
         /// already is. Releasing does not trigger it.
         public void onLost(Runnable action) {
-            place.onLost(action);
+            queued.onLost(action);
         }
 
         /// Releases the lock.
         @Override
         public void close() {
-            place.close();
+            queued.close();
         }
     }
 }

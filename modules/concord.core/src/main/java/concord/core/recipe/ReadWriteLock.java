@@ -23,7 +23,7 @@ public final class ReadWriteLock {
     /// Creates a handle to the named lock.
     ///
     /// @param name the name; its keys are stored under `rwlocks/NAME/`, so no other read-write lock
-    ///     may be named `NAME/…`
+    ///   may be named `NAME/…`
     /// @param ttl how long the lock stays held after a holder's process dies
     public ReadWriteLock(Store store, String name, Duration ttl) {
         this.store = store;
@@ -35,18 +35,18 @@ public final class ReadWriteLock {
     ///
     /// @return the held lock, or empty on timeout
     public Optional<Lock.Held> read(Duration patience) {
-        return acquire(new Place.Queue(READS, key -> key.endsWith(WRITES), 1), patience);
+        return acquire(new QueueEntry.Queue(READS, key -> key.endsWith(WRITES), 1), patience);
     }
 
     /// Waits up to the given timeout to acquire the exclusive write lock.
     ///
     /// @return the held lock, or empty on timeout
     public Optional<Lock.Held> write(Duration patience) {
-        return acquire(new Place.Queue(WRITES, _ -> true, 1), patience);
+        return acquire(new QueueEntry.Queue(WRITES, _ -> true, 1), patience);
     }
 
-    private Optional<Lock.Held> acquire(Place.Queue queue, Duration patience) {
-        return Place.acquire(store, prefix, Value.json("null"), ttl, queue, patience)
+    private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration patience) {
+        return QueueEntry.acquire(store, prefix, Value.json("null"), ttl, queue, patience)
                 .map(Lock.Held::new);
     }
 }

@@ -17,7 +17,7 @@ public final class Semaphore {
     /// Creates a handle to the named semaphore.
     ///
     /// @param name the name; its keys are stored under `semaphores/NAME/`, so no other semaphore
-    ///     may be named `NAME/…`, or its holders and waiters would be counted in this one
+    ///   may be named `NAME/…`, or its holders and waiters would be counted in this one
     /// @param permits the maximum number of concurrent holders; must be the same in every process
     /// @param ttl how long a permit stays held after the holder's process dies
     /// @throws ConcordException.InvalidRequest if `permits` is less than 1
@@ -37,36 +37,36 @@ public final class Semaphore {
     /// @return the permit, or empty on timeout
     public Optional<Permit> acquire(Duration patience) {
         String prefix = "semaphores/" + name + "/";
-        return Place.acquire(store, prefix, Value.json("null"), ttl, permits, patience)
+        return QueueEntry.acquire(store, prefix, Value.json("null"), ttl, permits, patience)
                 .map(Permit::new);
     }
 
     /// A held permit, which is kept alive until closed.
     public static final class Permit implements AutoCloseable {
 
-        private final Place place;
+        private final QueueEntry queued;
 
-        private Permit(Place place) {
-            this.place = place;
+        private Permit(QueueEntry queued) {
+            this.queued = queued;
         }
 
         /// Returns whether the permit is certain to be held. This turns false once no keep-alive
         /// has been acknowledged for the TTL, by the local clock, which is before another process
         /// can acquire it.
         public boolean isHeld() {
-            return place.isKept();
+            return queued.isKept();
         }
 
         /// Registers an action to run on its own thread when the permit is lost, or immediately if
         /// it already is. Releasing does not trigger it.
         public void onLost(Runnable action) {
-            place.onLost(action);
+            queued.onLost(action);
         }
 
         /// Releases the permit.
         @Override
         public void close() {
-            place.close();
+            queued.close();
         }
     }
 }

@@ -20,7 +20,7 @@ public interface Engine extends AutoCloseable {
     ///
     /// @param patienceNanos how long to wait for capacity when too many proposals are pending
     /// @throws concord.core.ConcordException.Overloaded if that wait times out, or the store is
-    ///     full
+    ///   full
     /// @throws concord.core.ConcordException.Unavailable if this member cannot accept writes
     void propose(Proposal proposal, long patienceNanos);
 

@@ -12,8 +12,8 @@ public interface EngineProvider {
     /// Returns the settings that the engine adds to those of the core module.
     List<Setting<?>> settings();
 
-    /// Returns the versions of the formats that the engine writes, keyed by a name such as
-    /// `data directory`.
+    /// Returns the versions of the formats that the engine writes, keyed by a name such as `data
+    /// directory`.
     default Map<String, Integer> formats() {
         return Map.of();
     }

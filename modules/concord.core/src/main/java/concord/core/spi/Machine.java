@@ -58,7 +58,7 @@ public interface Machine {
     /// @param commands its encoded proposals, concatenated
     /// @return the number of commands
     /// @throws concord.core.ConcordException.Damaged if the bytes are corrupt or the format is
-    ///     unknown
+    ///   unknown
     int apply(Position at, int format, ByteBuffer commands);
 
     /// Estimates the memory used by the state in bytes, excluding history within its limit. History
@@ -78,7 +78,7 @@ public interface Machine {
     ///
     /// @return the log position of the image
     /// @throws concord.core.ConcordException.Damaged if the image is incomplete, corrupt or of an
-    ///     unknown version
+    ///   unknown version
     Position restore(InputStream image) throws IOException;
 
     /// Releases the memory of the state. Called at most once, as the last call on the machine.

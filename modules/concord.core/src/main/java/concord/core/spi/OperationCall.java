@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param subject the target of the operation
 /// @param arrival the origin of the call
 /// @param token the id of the caller's token; empty for the embedding application and when
-///     `auth.enabled` is off
+///   `auth.enabled` is off
 public record OperationCall(
         OperationKind kind,
         Optional<Consistency> consistency,

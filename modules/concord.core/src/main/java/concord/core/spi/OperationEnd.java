@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 /// The outcome of an operation.
 ///
 /// @param failure the error, or empty on success; includes failed conditions, which the store
-///     returns rather than throws
+///   returns rather than throws
 /// @param revision the store's revision after a write, or 0 if unknown
 /// @param made the id of the created resource, such as a token or a lease
 /// @param keys the number of keys changed, if that is known only on completion

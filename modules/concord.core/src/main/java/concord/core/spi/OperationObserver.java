@@ -48,7 +48,7 @@ public interface OperationObserver {
     /// Called on the caller's thread when an operation starts, before authorization. May block.
     ///
     /// @throws concord.core.ConcordException to veto the operation; the caller receives the first
-    ///     observer's veto, and other observers see the operation fail
+    ///   observer's veto, and other observers see the operation fail
     Observation begin(OperationCall call);
 
     /// The observation of one running operation.

@@ -20,7 +20,7 @@ public interface RequestObserver {
     /// @param entrance HTTP or gRPC
     /// @param method the HTTP method, such as `GET`, or `_OTHER` for a non-standard one
     /// @param route the matched route, such as `/api/v1/kv/{key}` or `concord.v1.Kv/Get`; empty if
-    ///     none matched
+    ///   none matched
     /// @param remote the client's address
     /// @param trace the trace context from the headers
     record Request(

@@ -39,8 +39,8 @@ public final class Typed {
 
     private Typed() {}
 
-    /// Strips surrounding invisible characters from a line, and one pair of quotes, which
-    /// `docker run --env-file` leaves in variables.
+    /// Strips surrounding invisible characters from a line, and one pair of quotes, which `docker
+    /// run --env-file` leaves in variables.
     public static String text(String given) {
         String text = UNSEEN_ENDS.matcher(given).replaceAll("");
         Matcher quoted = QUOTED.matcher(text);

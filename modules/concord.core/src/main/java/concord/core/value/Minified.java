@@ -21,8 +21,7 @@ final class Minified {
     private Minified(byte[] in, int from, int to) {
         this.in = in;
         this.at = from;
-        this.out =
-                new byte[to - from]; // normalization never lengthens the input
+        this.out = new byte[to - from]; // normalization never lengthens the input
     }
 
     /// Minifies a slice.

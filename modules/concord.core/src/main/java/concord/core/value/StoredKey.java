@@ -48,7 +48,7 @@ public final class StoredKey implements Key {
 
     /// The key of this text in UTF-8.
     ///
-    /// @throws ConcordException.InvalidKey when it is empty, too long or has an unpaired surrogate
+    /// @throws ConcordException.InvalidKey if it is empty, too long or has an unpaired surrogate
     public static StoredKey of(String text) {
         // Reject a long string before encoding it: each character takes at least one byte.
         if (text.length() > MAX_BYTES) {

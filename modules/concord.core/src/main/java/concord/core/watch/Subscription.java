@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// [WatchDispatcher] wakes it.
 final class Subscription implements Watcher {
 
-    private final WatchDispatcher hub;
+    private final WatchDispatcher dispatcher;
     private final StoreMachine machine;
     private final Watch watch;
     private final ChangeFilter filter;
@@ -32,8 +32,8 @@ final class Subscription implements Watcher {
     private boolean sleeps;
     private volatile boolean closed;
 
-    Subscription(WatchDispatcher hub, StoreMachine machine, Watch watch, long first) {
-        this.hub = hub;
+    Subscription(WatchDispatcher dispatcher, StoreMachine machine, Watch watch, long first) {
+        this.dispatcher = dispatcher;
         this.machine = machine;
         this.watch = watch;
         this.filter = ChangeFilter.of(watch);
@@ -85,7 +85,7 @@ final class Subscription implements Watcher {
 
     @Override
     public long passed() {
-        long looked = hub.position(); // read before `sleeps`, which a match clears
+        long looked = dispatcher.position(); // read before `sleeps`, which a match clears
         lock.lock();
         try {
             return sleeps ? Math.max(cursor - 1, looked) : cursor - 1;
@@ -154,7 +154,7 @@ final class Subscription implements Watcher {
     @Override
     public void close() {
         closed = true;
-        hub.remove(this, watch);
+        dispatcher.remove(this, watch);
         lock.lock();
         try {
             woken.signalAll();

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /// A reusable byte buffer for building JSON.
-final class Text {
+final class JsonBuffer {
 
     private static final int FIRST_CAPACITY = 1 << 18;
     private static final int DIGITS_MAX = 20;
@@ -39,7 +39,7 @@ final class Text {
 
     /// Appends ASCII that needs no escaping.
     @SuppressWarnings("deprecation") // copies only the low bytes, which suffices for ASCII
-    Text raw(String ascii) {
+    JsonBuffer raw(String ascii) {
         int count = ascii.length();
         room(count);
         ascii.getBytes(0, count, bytes, length);
@@ -47,14 +47,14 @@ final class Text {
         return this;
     }
 
-    Text raw(byte[] ascii) {
+    JsonBuffer raw(byte[] ascii) {
         room(ascii.length);
         System.arraycopy(ascii, 0, bytes, length, ascii.length);
         length += ascii.length;
         return this;
     }
 
-    Text number(long value) {
+    JsonBuffer number(long value) {
         if (value < 0) {
             return raw(Long.toString(value));
         }
@@ -73,7 +73,7 @@ final class Text {
     }
 
     /// Appends a zero-padded number.
-    Text digits(int value, int digits) {
+    JsonBuffer digits(int value, int digits) {
         room(digits);
         length += digits;
         int rest = value;
@@ -84,7 +84,7 @@ final class Text {
         return this;
     }
 
-    Text hex(byte[] value) {
+    JsonBuffer hex(byte[] value) {
         room(2 * value.length);
         for (byte b : value) {
             bytes[length++] = HEX[(b >> 4) & 0xf];
@@ -95,7 +95,7 @@ final class Text {
 
     /// Appends a quoted JSON string. One longer than the maximum key length is truncated with `…`,
     /// so that lines stay within [LineSource#LINE_MAX_BYTES].
-    Text string(String value) {
+    JsonBuffer string(String value) {
         raw("\"");
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > STRING_MAX_BYTES) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// An entry in a wait queue: a key under a prefix, with its own lease. Entries are ordered by
 /// create revision, so the queue is fair. Waiters watch their predecessors instead of polling.
-final class Place implements AutoCloseable {
+final class QueueEntry implements AutoCloseable {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
@@ -41,7 +41,7 @@ final class Place implements AutoCloseable {
     private final KeptLease lease;
     private final long revision;
 
-    private Place(
+    private QueueEntry(
             Store store, Queue queue, String prefix, Key key, KeptLease lease, long revision) {
         this.store = store;
         this.queue = queue;
@@ -56,43 +56,44 @@ final class Place implements AutoCloseable {
     ///
     /// @param ttl how long the entry survives its last keep-alive
     /// @return the entry, or empty on timeout
-    static Optional<Place> acquire(
+    static Optional<QueueEntry> acquire(
             Store store, String prefix, Value value, Duration ttl, int permits, Duration patience) {
         return acquire(store, prefix, value, ttl, new Queue("", _ -> true, permits), patience);
     }
 
     /// Joins a queue in which only some predecessors block this entry.
-    static Optional<Place> acquire(
+    static Optional<QueueEntry> acquire(
             Store store, String prefix, Value value, Duration ttl, Queue queue, Duration patience) {
-        Place place = take(store, queue, prefix, value, ttl);
+        QueueEntry queued = take(store, queue, prefix, value, ttl);
         boolean held = false;
         try {
-            held = place.await(patience);
-            return held ? Optional.of(place) : Optional.empty();
+            held = queued.await(patience);
+            return held ? Optional.of(queued) : Optional.empty();
         } catch (ConcordException.NotFound e) {
             return Optional.empty(); // this process was paused for longer than the TTL
         } finally {
             if (!held) {
-                place.close();
+                queued.close();
             }
         }
     }
 
     /// Returns the value at the head of a queue, if any.
     static Optional<Value> first(Store store, String prefix) {
-        try (Stream<Entry> places = store.stream(Range.prefix(prefix))) {
-            return places.min(comparingLong(Entry::createRevision)).map(Entry::value);
+        try (Stream<Entry> entries = store.stream(Range.prefix(prefix))) {
+            return entries.min(comparingLong(Entry::createRevision)).map(Entry::value);
         }
     }
 
-    private static Place take(Store store, Queue queue, String prefix, Value value, Duration ttl) {
+    private static QueueEntry take(
+            Store store, Queue queue, String prefix, Value value, Duration ttl) {
         KeptLease lease = KeptLease.grant(store, ttl);
         Key key = Key.of(prefix + "%016x".formatted(lease.id()) + queue.mark);
         boolean taken = false;
         try {
             long revision = store.put(Put.of(key, value).lease(lease.id())).revision();
             taken = true;
-            return new Place(store, queue, prefix, key, lease, revision);
+            return new QueueEntry(store, queue, prefix, key, lease, revision);
         } finally {
             if (!taken) {
                 lease.close(); // the put may have taken effect anyway

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 /// A per-name rate limiter with bursts. It uses the generic cell rate algorithm (ITU-T I.371),
 /// which stores one number per name.
-final class Pace {
+final class KeyedRateLimiter {
 
     /// The maximum number of names; the least recently used is evicted.
     private static final int NAMES_MAX = 10_000;
@@ -28,7 +28,7 @@ final class Pace {
     /// @param burst the burst size
     /// @param perSecond the sustained rate
     /// @param nanoTime a monotonic clock
-    Pace(int burst, int perSecond, LongSupplier nanoTime) {
+    KeyedRateLimiter(int burst, int perSecond, LongSupplier nanoTime) {
         this.burst = burst;
         this.nanosEach = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.nanoTime = nanoTime;
