@@ -104,8 +104,8 @@ public final class Settings {
             Setting.choice(
                     "limits.when-full",
                     WhenFull.WAIT,
-                    "Whether an asynchronous write waits or fails when limits.pending-max-bytes is"
-                            + " reached.");
+                    "When limits.pending-max-bytes is reached, whether an asynchronous write waits"
+                            + " or fails.");
 
     /// `batch.max`: the maximum number of operations in a bulk request or a transaction.
     public static final Setting<Integer> BATCH_MAX =
