@@ -12,7 +12,29 @@ import concord.core.spi.Observer;
 import concord.core.spi.Origin;
 import concord.core.spi.Proposal;
 import concord.core.spi.Surroundings;
+import concord.raft.apply.LogClock;
+import concord.raft.apply.LogListener;
+import concord.raft.apply.LogMachine;
+import concord.raft.apply.StateCheck;
+import concord.raft.commit.Batch;
+import concord.raft.commit.GroupCommitter;
+import concord.raft.commit.HeapGuard;
+import concord.raft.commit.InFlightBatches;
+import concord.raft.commit.TraceSteps;
+import concord.raft.config.NetworkSettings;
+import concord.raft.config.RaftSettings;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.DiskGuard;
+import concord.raft.disk.DiskSpace;
+import concord.raft.disk.Snapshots;
+import concord.raft.disk.TailRepair;
 import concord.raft.form.Capabilities;
+import concord.raft.form.CommonCapabilities;
+import concord.raft.heap.StartupHeapCheck;
+import concord.raft.peer.Leadership;
+import concord.raft.read.AppliedIndex;
+import concord.raft.server.RaftMember;
+import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,11 +59,9 @@ import org.jspecify.annotations.Nullable;
 /// and reports the reason in [#status], in every error and to the observer.
 final class RaftEngine implements Engine, LogListener {
 
-    static final String NO_LEADER = "there is no leader now";
-
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(100);
-    private static final int LOOKS_PER_CUT = 10;
+    private static final int TICKS_PER_PURGE = 10;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(2);
     private static final Duration LAST_SNAPSHOT_LIMIT = Duration.ofSeconds(2);
 
@@ -60,11 +80,11 @@ final class RaftEngine implements Engine, LogListener {
     private final CommonCapabilities common;
     private final DiskGuard disk;
     private final HeapGuard heap;
-    private final StartRoom startRoom = new StartRoom();
+    private final StartupHeapCheck startupHeap = new StartupHeapCheck();
     private final AppliedIndex applied;
     private final TraceSteps steps;
     private final StateCheck check;
-    private final RaftMode network;
+    private final RaftMode mode;
     private final AtomicReference<@Nullable String> stopped = new AtomicReference<>();
     private volatile ConcordException.@Nullable OpenFailed refusedStart;
     private final ExecutorService completer =
@@ -73,13 +93,13 @@ final class RaftEngine implements Engine, LogListener {
             Executors.newSingleThreadExecutor(daemon("concord-read"));
     private final ScheduledExecutorService watch =
             Executors.newSingleThreadScheduledExecutor(daemon("concord-watch"));
-    private int looks;
+    private int ticks;
     private volatile boolean started;
     private boolean closed;
 
     /// Nothing is served before [#start].
     ///
-    /// @param settings adjusted by [DataDirectory#carrying]
+    /// @param settings adjusted by [DataDirectory#withStoredLimits]
     RaftEngine(
             Settings settings,
             Capabilities own,
@@ -102,7 +122,7 @@ final class RaftEngine implements Engine, LogListener {
                         InFlightBatches.newSession(surroundings.wallClock().millis()),
                         settings.get(Settings.PENDING_MAX_BYTES),
                         this::requireRoom);
-        DiskRoom room = new DiskRoom(directory.root(), settings.get(RaftSettings.DISK_RESERVE));
+        DiskSpace room = new DiskSpace(directory.root(), settings.get(RaftSettings.DISK_RESERVE));
         this.snapshots =
                 new Snapshots(
                         machine,
@@ -110,20 +130,25 @@ final class RaftEngine implements Engine, LogListener {
                         settings.get(RaftSettings.SNAPSHOT_LOG_BYTES),
                         NetworkSettings.keptLogBytes(settings),
                         room,
-                        this::cutLog);
+                        this::purgeLog);
         this.steps = new TraceSteps(node, observer);
         this.logMachine = new LogMachine(machine, snapshots, this, clock, steps);
         this.disk =
                 new DiskGuard(
-                        directory.root(), room, committer.room(), snapshots, logMachine, observer);
+                        directory.root(),
+                        room,
+                        committer.budget(),
+                        snapshots,
+                        logMachine::makeSnapshot,
+                        observer);
         this.applied = new AppliedIndex(readCompleter);
         this.check = new StateCheck(machine);
-        this.network =
+        this.mode =
                 RaftMode.open(
                         settings,
                         surroundings,
                         directory,
-                        new RaftMode.Member(
+                        new RaftMode.Components(
                                 committer,
                                 logMachine,
                                 applied,
@@ -135,17 +160,17 @@ final class RaftEngine implements Engine, LogListener {
                                 common,
                                 this::stopBecause));
         // Created last, because it stays registered with the JVM until it is closed.
-        this.heap = new HeapGuard(committer.room());
+        this.heap = new HeapGuard(committer.budget());
     }
 
     void start() throws IOException {
-        Optional<Path> segments = network.segments();
+        Optional<Path> segments = mode.segments();
         if (segments.isPresent()) {
             TailRepair.repair(segments.get(), directory.repaired(), observer);
         }
         try {
-            network.start();
-            network.started();
+            mode.start();
+            mode.started();
         } catch (IOException | RuntimeException e) {
             Optional<ConcordException.OpenFailed> damage =
                     segments.isPresent() ? TailRepair.findDamage(segments.get()) : Optional.empty();
@@ -157,12 +182,12 @@ final class RaftEngine implements Engine, LogListener {
         var _ =
                 watch.scheduleWithFixedDelay(
                         this::watch, 0, WATCH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        network.awaitReady(stopped::get);
+        mode.awaitReady(stopped::get);
         ConcordException.OpenFailed refused = refusedStart;
         if (refused != null) {
             throw refused;
         }
-        startRoom.require(1);
+        startupHeap.require(1);
         String why = stopped.get();
         if (why != null) {
             throw new ConcordException.OpenFailed(why);
@@ -186,9 +211,9 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     @Override
-    public void propose(Proposal proposal, long patienceNanos) {
+    public void propose(Proposal proposal, long timeoutNanos) {
         common.requireRead(proposal.format());
-        committer.propose(proposal, patienceNanos);
+        committer.propose(proposal, timeoutNanos);
     }
 
     @Override
@@ -200,7 +225,7 @@ final class RaftEngine implements Engine, LogListener {
     public CompletableFuture<Void> barrier(Consistency level) {
         String why = stopped.get();
         return why == null
-                ? steps.timed(network.barrier(level), level)
+                ? steps.timed(mode.barrier(level), level)
                 : CompletableFuture.failedFuture(new ConcordException.Unavailable(why));
     }
 
@@ -218,8 +243,8 @@ final class RaftEngine implements Engine, LogListener {
     @Override
     public void onTimed(long index, int commands, long nanos) {
         if (!started) {
-            long last = network.raft().lastLogIndex();
-            startRoom.require(index < last ? (double) index / last : 1);
+            long last = mode.raft().lastLogIndex();
+            startupHeap.require(index < last ? (double) index / last : 1);
         }
         observer.on(new Event.Applied(index, commands, nanos));
     }
@@ -231,7 +256,7 @@ final class RaftEngine implements Engine, LogListener {
         if (committer.find(origin) != null
                 && last.isPresent()
                 && last.get().session() > origin.session()) {
-            network.beginSession(last.get().session());
+            mode.beginSession(last.get().session());
         }
     }
 
@@ -242,7 +267,7 @@ final class RaftEngine implements Engine, LogListener {
 
     @Override
     public void onCheck(long index) {
-        if (network.isReplayed(index)) {
+        if (mode.isReplayed(index)) {
             check.skip(index);
         } else {
             check.at(index);
@@ -256,23 +281,23 @@ final class RaftEngine implements Engine, LogListener {
 
     @Override
     public void onLeaderReady() {
-        network.elected();
+        mode.elected();
     }
 
     @Override
     public void onNotLeader() {
-        network.deposed();
+        mode.deposed();
     }
 
     @Override
     public void onLeaderChanged(String leader) {
-        observer.on(new Event.LeaderChanged(node, leader, network.term()));
-        network.changed();
+        observer.on(new Event.LeaderChanged(node, leader, mode.term()));
+        mode.changed();
     }
 
     @Override
     public void onMembersChanged(RaftConfiguration configuration) {
-        network.membersChanged(configuration);
+        mode.membersChanged(configuration);
     }
 
     @Override
@@ -283,7 +308,7 @@ final class RaftEngine implements Engine, LogListener {
         if (stop(reason)) {
             observer.on(new Event.Failed(node, reason, cause));
             // Lets the others continue without this member. Not on Ratis' thread: closing joins it.
-            Thread.startVirtualThread(network::close);
+            Thread.startVirtualThread(mode::close);
         }
     }
 
@@ -314,13 +339,13 @@ final class RaftEngine implements Engine, LogListener {
 
     private void watch() {
         try {
-            committer.expire(System.nanoTime(), network.absence().orElse(NO_LEADER));
+            committer.expire(System.nanoTime(), mode.noLeaderReason().orElse(Leadership.NO_LEADER));
             if (stopped.get() == null) {
-                network.watch();
-                network.failure()
+                mode.watch();
+                mode.failure()
                         .ifPresent(cause -> onFailed(String.valueOf(cause.getMessage()), cause));
                 disk.check();
-                lookAfterLog();
+                maintainLog();
                 heap.check();
             }
         } catch (IOException | RuntimeException e) {
@@ -329,11 +354,11 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     /// Compacts the log up to the last snapshot.
-    private void cutLog() {
+    private void purgeLog() {
         try {
             long index = snapshots.cleanUp();
             if (index >= 0 && stopped.get() == null) {
-                network.cutLog(index);
+                mode.purgeLog(index);
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot delete old log segments and snapshots", e);
@@ -342,10 +367,10 @@ final class RaftEngine implements Engine, LogListener {
 
     /// Retries compaction periodically: a segment may have been closed, or free space may have
     /// shrunk.
-    private void lookAfterLog() throws IOException {
-        if (++looks % LOOKS_PER_CUT == 0) {
-            cutLog();
-            logMachine.noteSynced();
+    private void maintainLog() throws IOException {
+        if (++ticks % TICKS_PER_PURGE == 0) {
+            purgeLog();
+            logMachine.recordSyncedIndex();
         }
     }
 
@@ -360,12 +385,12 @@ final class RaftEngine implements Engine, LogListener {
         if (why != null) {
             return RaftMember.stopped(Optional.of(why));
         }
-        return network.status(disk.isFull() ? Optional.of(disk.message()) : Optional.empty());
+        return mode.status(disk.isFull() ? Optional.of(disk.message()) : Optional.empty());
     }
 
     @Override
     public Cluster cluster() {
-        return network.cluster();
+        return mode.cluster();
     }
 
     @Override
@@ -376,10 +401,10 @@ final class RaftEngine implements Engine, LogListener {
         closed = true;
         String why = "member " + node + " is closed";
         boolean wasServing = stopped.get() == null;
-        committer.room().end(why);
-        if (wasServing && network.status(Optional.empty()).problem().isEmpty()) {
-            network.leave();
-            committer.room().drain(DRAIN_LIMIT.toNanos());
+        committer.budget().end(why);
+        if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
+            mode.leave();
+            committer.budget().drain(DRAIN_LIMIT.toNanos());
         }
         // An interrupt may only end the wait above: writing from an interrupted thread closes the
         // channel, and a component left open would keep its files.
@@ -398,7 +423,7 @@ final class RaftEngine implements Engine, LogListener {
         watch.shutdownNow();
         heap.close();
         stop(why);
-        network.close();
+        mode.close();
         // Nothing is applied any more, so the state may be captured from here.
         snapshots.finish(
                 wasServing ? logMachine.lastWhole() : null,

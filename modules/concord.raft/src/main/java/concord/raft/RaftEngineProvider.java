@@ -8,7 +8,10 @@ import concord.core.spi.EngineProvider;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.raft.config.RaftSettings;
+import concord.raft.disk.DataDirectory;
 import concord.raft.form.Capabilities;
+import concord.raft.recovery.ClusterRecovery;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +46,7 @@ public final class RaftEngineProvider implements EngineProvider {
         try {
             engine =
                     new RaftEngine(
-                            directory.carrying(settings),
+                            directory.withStoredLimits(settings),
                             new Capabilities(
                                     machine.commandFormat(),
                                     settings.get(Settings.VALUE_MAX_BYTES),

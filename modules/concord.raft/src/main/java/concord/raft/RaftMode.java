@@ -7,6 +7,18 @@ import concord.core.Settings;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.raft.apply.LogClock;
+import concord.raft.apply.LogMachine;
+import concord.raft.apply.StateCheck;
+import concord.raft.commit.GroupCommitter;
+import concord.raft.commit.Router;
+import concord.raft.commit.TraceSteps;
+import concord.raft.config.NetworkSettings;
+import concord.raft.disk.DataDirectory;
+import concord.raft.form.CommonCapabilities;
+import concord.raft.read.AppliedIndex;
+import concord.raft.read.ReadBarrier;
+import concord.raft.server.RaftMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,7 +41,7 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
     /// @param common the shared capabilities, which the mode keeps up to date
     /// @param readCompleter completes waiting reads
     /// @param stop stops the member, with the reason
-    record Member(
+    record Components(
             GroupCommitter committer,
             LogMachine logMachine,
             AppliedIndex applied,
@@ -57,11 +69,14 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
 
     /// Creates the mode that the settings select.
     static RaftMode open(
-            Settings settings, Surroundings surroundings, DataDirectory directory, Member member)
+            Settings settings,
+            Surroundings surroundings,
+            DataDirectory directory,
+            Components member)
             throws IOException {
         return NetworkSettings.isAlone(settings)
-                ? new SoloNetwork(settings, directory, member)
-                : new PeerNetwork(settings, surroundings, directory, member);
+                ? new SoloMode(settings, directory, member)
+                : new ClusterMode(settings, surroundings, directory, member);
     }
 
     abstract RaftMember raft();
@@ -194,15 +209,15 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
         return raft().term();
     }
 
-    final void cutLog(long index) {
-        raft().cutLog(index);
+    final void purgeLog(long index) {
+        raft().purgeLog(index);
     }
 
     /// Raft's status.
     ///
     /// @param problem any other reason why the member cannot serve
     final EngineStatus status(Optional<String> problem) {
-        return raft().status(absence().or(() -> problem));
+        return raft().status(noLeaderReason().or(() -> problem));
     }
 
     /// Transfers leadership, if held, before the member closes.

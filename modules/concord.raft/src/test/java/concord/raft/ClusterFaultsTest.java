@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster whose members fail one by one, with writers at every member all the while: nothing
 /// that was acknowledged is lost, nothing is applied twice, and all members agree in the end.
-class ClusterFaultsTest {
+public class ClusterFaultsTest {
 
     @TempDir Path directory;
 
@@ -120,12 +120,12 @@ class ClusterFaultsTest {
         }
     }
 
-    static String follower(TestCluster cluster) {
+    public static String follower(TestCluster cluster) {
         String leader = id(cluster.awaitLeader());
         return cluster.ids().stream().filter(it -> !it.equals(leader)).findFirst().orElseThrow();
     }
 
-    static String id(Concord member) {
+    public static String id(Concord member) {
         return member.settings().get(Settings.NODE_ID);
     }
 }

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 
 /// A durable member in a directory, opened and closed as a test likes, with all that happened to
 /// it.
-final class Durable {
+public final class Durable {
 
     private final Settings settings;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
 
-    Durable(Path directory) {
+    public Durable(Path directory) {
         // Tests fill logs with zeros, which would not fill anything if they were deflated.
         this(
                 Settings.builder()
@@ -40,31 +40,31 @@ final class Durable {
         this.settings = settings;
     }
 
-    <T> Durable with(Setting<T> setting, T value) {
+    public <T> Durable with(Setting<T> setting, T value) {
         return new Durable(settings.toBuilder().set(setting, value).build());
     }
 
-    Concord open() {
+    public Concord open() {
         return Concord.open(settings, List.of(events::add));
     }
 
-    <E extends Event> List<E> events(Class<E> type) {
+    public <E extends Event> List<E> events(Class<E> type) {
         return events.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    Path log() {
+    public Path log() {
         return only(settings.get(Settings.DATA_DIR).resolve("raft")).resolve("current");
     }
 
-    Path snapshots() {
+    public Path snapshots() {
         return only(settings.get(Settings.DATA_DIR).resolve("raft")).resolve("sm");
     }
 
-    Path openSegment() {
+    public Path openSegment() {
         return only(log(), "log_inprogress_");
     }
 
-    List<Path> closedSegments() {
+    public List<Path> closedSegments() {
         return list(log()).stream()
                 .filter(path -> path.getFileName().toString().matches("log_\\d+-\\d+"))
                 .toList();
@@ -81,7 +81,7 @@ final class Durable {
         return only(directory, "");
     }
 
-    static List<Path> list(Path directory) {
+    public static List<Path> list(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         } catch (IOException e) {
@@ -90,7 +90,7 @@ final class Durable {
     }
 
     /// Puts `count` values of `bytes` bytes each and waits for all of them.
-    static void fill(Store store, String prefix, int count, int bytes) {
+    public static void fill(Store store, String prefix, int count, int bytes) {
         List<CompletableFuture<Written>> writes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             byte[] value = new byte[bytes];
@@ -100,7 +100,7 @@ final class Durable {
         writes.forEach(CompletableFuture::join);
     }
 
-    static void await(BooleanSupplier condition) {
+    public static void await(BooleanSupplier condition) {
         long end = System.nanoTime() + 20_000_000_000L;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {

@@ -10,6 +10,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.raft.config.RaftSettings;
 import concord.testkit.FreePorts;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;

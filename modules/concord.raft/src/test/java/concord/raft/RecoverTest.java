@@ -18,6 +18,7 @@ import concord.core.Store;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
+import concord.raft.disk.DataDirectory;
 import concord.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;

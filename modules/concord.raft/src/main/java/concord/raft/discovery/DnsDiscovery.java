@@ -73,7 +73,7 @@ public final class DnsDiscovery implements Discovery {
             log.log(Level.INFO, SETTING + " " + host + " resolves again");
         }
         return Stream.of(addresses)
-                .filter(address -> !isOfOneLink(address))
+                .filter(address -> !isLinkLocal(address))
                 .map(address -> Endpoint.of(address, port))
                 .collect(
                         Collectors.collectingAndThen(
@@ -83,7 +83,7 @@ public final class DnsDiscovery implements Discovery {
     }
 
     /// A link-local address needs an interface name, which differs between machines.
-    private static boolean isOfOneLink(InetAddress address) {
+    private static boolean isLinkLocal(InetAddress address) {
         return address instanceof Inet6Address && address.isLinkLocalAddress();
     }
 

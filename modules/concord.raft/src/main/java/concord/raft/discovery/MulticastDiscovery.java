@@ -42,9 +42,9 @@ public final class MulticastDiscovery implements Discovery {
     private final MulticastLink link;
     private final Selector selector;
     private final SelectionKey readable;
-    private final HeardMembers members;
-    private final Refusals refusals;
-    private final Reception reception;
+    private final DiscoveredMembers members;
+    private final RejectionLog refusals;
+    private final AnnouncementReceiver receiver;
     private final Thread thread;
     private final long instance = new SecureRandom().nextLong();
 
@@ -67,9 +67,11 @@ public final class MulticastDiscovery implements Discovery {
         this.link = link;
         this.selector = selector;
         this.readable = link.channel().register(selector, SelectionKey.OP_READ);
-        this.members = new HeardMembers(surroundings::nanoTime);
-        this.refusals = new Refusals(LOG, surroundings::nanoTime);
-        this.reception = new Reception(cluster, self, instance, format, surroundings, members, LOG);
+        this.members = new DiscoveredMembers(surroundings::nanoTime);
+        this.refusals = new RejectionLog(LOG, surroundings::nanoTime);
+        this.receiver =
+                new AnnouncementReceiver(
+                        cluster, self, instance, format, surroundings, members, LOG);
         this.thread = Thread.ofPlatform().daemon().name("concord-multicast").unstarted(this::run);
     }
 
@@ -173,7 +175,7 @@ public final class MulticastDiscovery implements Discovery {
                 if (datagram.isEmpty()) {
                     return;
                 }
-                refusals.count(reception.receive(datagram.get()));
+                refusals.count(receiver.receive(datagram.get()));
             }
         } catch (IOException e) {
             failed("receiving: " + e.getMessage());

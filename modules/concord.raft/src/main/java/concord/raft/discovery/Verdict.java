@@ -26,7 +26,7 @@ enum Verdict {
     OUTSIDE_WINDOW(
             Level.WARNING,
             "sent more than "
-                    + Reception.WINDOW.toSeconds()
+                    + AnnouncementReceiver.WINDOW.toSeconds()
                     + " s before or after now: synchronize the clocks of all members with NTP"),
 
     /// Two members with the same id would be mistaken for one.

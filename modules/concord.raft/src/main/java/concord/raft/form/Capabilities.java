@@ -16,7 +16,7 @@ public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxB
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
     /// Assumed for a member that reports nothing, like those of the first release.
-    public static final Capabilities UNSAID =
+    public static final Capabilities UNREPORTED =
             new Capabilities(Machine.FIRST_FORMAT, UNBOUNDED, UNBOUNDED);
 
     /// The capabilities that both have in common.

@@ -156,15 +156,15 @@ public final class Formation {
             finish(agreed); // another member already knows that all have agreed
         } else if (agreed.coordinator().equals(self.id())) {
             if (others.values().stream().anyMatch(this::isOfAnother)) {
-                takeBack(agreed); // the others formed a cluster without this member
+                withdraw(agreed); // the others formed a cluster without this member
                 forget(agreed.cluster());
             } else {
                 drive(agreed);
             }
-        } else if (others.values().stream().anyMatch(it -> hasTakenBack(it, agreed))) {
+        } else if (others.values().stream().anyMatch(it -> hasWithdrawn(it, agreed))) {
             forget(agreed.cluster());
         } else {
-            say(
+            logProgress(
                     "Waiting for member "
                             + agreed.coordinator()
                             + " to form the cluster that this member has agreed to.");
@@ -178,7 +178,7 @@ public final class Formation {
     }
 
     /// Whether the proposer has since switched to another cluster.
-    private static boolean hasTakenBack(Introduction other, Agreement agreed) {
+    private static boolean hasWithdrawn(Introduction other, Agreement agreed) {
         return other.node().equals(agreed.coordinator())
                 && (other.isMember()
                         || (!other.agreed().isEmpty() && !other.agreed().equals(agreed.cluster())));
@@ -230,7 +230,7 @@ public final class Formation {
             return;
         }
         if (fresh.size() < expected) {
-            say(
+            logProgress(
                     "Waiting for members to form cluster "
                             + name
                             + ": "
@@ -260,7 +260,7 @@ public final class Formation {
         if (isStatic) {
             fail(what + ": correct cluster.members or cluster.name");
         } else {
-            say(what + ": ignoring it.");
+            logProgress(what + ": ignoring it.");
         }
     }
 
@@ -281,7 +281,7 @@ public final class Formation {
                             + self.id()
                             + " from the cluster and add it again as a new member");
         } else {
-            say(
+            logProgress(
                     "Cluster "
                             + name
                             + " exists, but this member has not joined it yet. Waiting to be"
@@ -328,7 +328,7 @@ public final class Formation {
         if (missing.isEmpty()) {
             finish(proposed);
         } else {
-            say(
+            logProgress(
                     "Waiting for members to agree to cluster "
                             + name
                             + ": "
@@ -376,14 +376,14 @@ public final class Formation {
                 throw new ConcordException.ConditionFailed(
                         self.id() + " has agreed to the cluster proposed by " + now.coordinator());
             }
-            takeBack(now);
+            withdraw(now);
         }
         disk.keepFormation(proposed.text());
         agreement = proposed;
     }
 
     /// Withdraws this member's uncommitted proposal from all members that may have agreed to it.
-    private void takeBack(Agreement mine) {
+    private void withdraw(Agreement mine) {
         for (Peer peer : mine.members()) {
             if (!peer.id().equals(self.id())) {
                 var _ =
@@ -442,7 +442,7 @@ public final class Formation {
         fail("member " + self.id() + " was closed before it joined a cluster");
     }
 
-    private void say(String what) {
+    private void logProgress(String what) {
         long now = System.nanoTime();
         if (!what.equals(said) || now - saidNanos > SAY_AGAIN_NANOS) {
             said = what;

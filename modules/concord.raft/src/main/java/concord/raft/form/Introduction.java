@@ -40,7 +40,7 @@ public record Introduction(
             String agreed,
             List<Peer> members,
             long membersAt) {
-        this(node, name, cluster, agreed, members, membersAt, Capabilities.UNSAID);
+        this(node, name, cluster, agreed, members, membersAt, Capabilities.UNREPORTED);
     }
 
     /// A copy with the given capabilities.

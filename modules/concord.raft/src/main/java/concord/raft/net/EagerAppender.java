@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// Ratis considers an append lost after a fixed time, and sends no heartbeats while it waits for a
 /// congested link. A large entry on a slow link would cause an election and be resent behind
 /// itself. Here the timeout grows with the size, and while much data is in flight only heartbeats
-/// are sent, on their own connection. See [UnderWay].
+/// are sent, on their own connection. See [InFlightAppends].
 final class EagerAppender extends GrpcLogAppender {
 
-    private static final long PATIENCE_NANOS = 10_000_000;
+    private static final long COMMIT_DELAY_NANOS = 10_000_000;
 
     /// The minimum age of a connection before it may be replaced.
     private static final long CONNECTION_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -38,7 +38,7 @@ final class EagerAppender extends GrpcLogAppender {
     private static final long SNAPSHOT_SILENCE_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
     private final Followers followers;
-    private final UnderWay underWay = new UnderWay();
+    private final InFlightAppends inFlight = new InFlightAppends();
     private volatile @Nullable Thread sender;
     private volatile boolean streamBroke;
     private volatile long connectedNanos = System.nanoTime();
@@ -99,8 +99,8 @@ final class EagerAppender extends GrpcLogAppender {
         }
     }
 
-    private MovingMembers members() {
-        return (MovingMembers) getServer().getRaftServer().getServerRpc();
+    private ResolvingServices members() {
+        return (ResolvingServices) getServer().getRaftServer().getServerRpc();
     }
 
     /// Makes a heartbeat due when the commit index has advanced. Not while entries are in flight:
@@ -112,7 +112,7 @@ final class EagerAppender extends GrpcLogAppender {
                         && !hasPendingDataRequests()
                         && getFollower().getMatchIndex() + 1 >= getRaftLog().getNextIndex();
         long usual = super.getHeartbeatWaitTimeMs();
-        return hasNews ? Math.min(usual, patienceMillis()) : usual;
+        return hasNews ? Math.min(usual, commitDelayMillis()) : usual;
     }
 
     /// While entries are in flight, a heartbeat omits the last sent index. Otherwise it includes
@@ -120,9 +120,9 @@ final class EagerAppender extends GrpcLogAppender {
     /// are not sent twice.
     @Override
     public boolean hasPendingDataRequests() {
-        updateUnderWay();
-        return (super.hasPendingDataRequests() || !underWay.isEmpty())
-                && !underWay.isOverdue(System.nanoTime());
+        updateInFlight();
+        return (super.hasPendingDataRequests() || !inFlight.isEmpty())
+                && !inFlight.isOverdue(System.nanoTime());
     }
 
     /// Ratis calls this on the sender thread when it opens a stream, and on the connection's thread
@@ -144,29 +144,29 @@ final class EagerAppender extends GrpcLogAppender {
                 && !getLeaderState().isFollowerBootstrapping(getFollower());
     }
 
-    private void updateUnderWay() {
+    private void updateInFlight() {
         if (streamBroke) {
             streamBroke = false;
-            underWay.clear();
+            inFlight.clear();
         }
-        underWay.update(getFollower().getMatchIndex(), getFollower().getNextIndex());
+        inFlight.update(getFollower().getMatchIndex(), getFollower().getNextIndex());
     }
 
     @Override
     public long getWaitTimeMs() {
-        return hasEnoughUnderWay() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
+        return isWindowFull() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
     }
 
-    private boolean hasEnoughUnderWay() {
-        updateUnderWay();
-        return underWay.isEnough();
+    private boolean isWindowFull() {
+        updateInFlight();
+        return inFlight.isEnough();
     }
 
-    private long patienceMillis() {
+    private long commitDelayMillis() {
         if (followers.isWaiting(getFollowerId().toString())) {
             return 0;
         }
-        long left = PATIENCE_NANOS - (System.nanoTime() - toldNanos);
+        long left = COMMIT_DELAY_NANOS - (System.nanoTime() - toldNanos);
         return left <= 0 ? 0 : 1 + TimeUnit.NANOSECONDS.toMillis(left);
     }
 
@@ -187,8 +187,8 @@ final class EagerAppender extends GrpcLogAppender {
             getLeaderState().restart(this); // stops this appender, as the member is gone
             return null;
         }
-        boolean hasEnough = hasEnoughUnderWay();
-        if (underWay.isStuck(System.nanoTime())) {
+        boolean hasEnough = isWindowFull();
+        if (inFlight.isStuck(System.nanoTime())) {
             reconnect();
         }
         if (hasEnough && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
@@ -201,7 +201,7 @@ final class EagerAppender extends GrpcLogAppender {
             int entries = request.getEntriesCount();
             if (entries > 0) {
                 long last = request.getEntries(entries - 1).getIndex();
-                underWay.add(last, request.getSerializedSize(), toldNanos);
+                inFlight.add(last, request.getSerializedSize(), toldNanos);
             }
         }
         return request;

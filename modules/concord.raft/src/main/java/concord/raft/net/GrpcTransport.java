@@ -60,7 +60,8 @@ public final class GrpcTransport implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return new MovingMembers((GrpcServicesImpl) super.newRaftServerRpc(server), addresses);
+            return new ResolvingServices(
+                    (GrpcServicesImpl) super.newRaftServerRpc(server), addresses);
         }
 
         @Override

@@ -40,6 +40,11 @@ public record Peer(String id, Endpoint address) {
                                 Endpoint.parse("the address of a member", address)));
     }
 
+    /// This member as a peer of Ratis' configuration.
+    public RaftPeer toRaftPeer() {
+        return RaftPeer.newBuilder().setId(id).setAddress(address.toString()).build();
+    }
+
     private static boolean isId(String id) {
         try {
             return Settings.NODE_ID.parse(id).equals(id);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerService {
 
     /// Handles requests from other members.
-    public interface Answers {
+    public interface Handler {
 
         /// Handles a call without blocking. A failure is returned to the caller with its message.
         CompletionStage<byte[]> answer(PeerCall call, Request request);
@@ -24,11 +24,11 @@ public final class PeerService {
         void propose(Request entry, Consumer<Throwable> broken);
     }
 
-    private final Answers answers;
+    private final Handler handler;
 
     /// Creates a service that delegates to the handler.
-    public PeerService(Answers answers) {
-        this.answers = answers;
+    public PeerService(Handler handler) {
+        this.handler = handler;
     }
 
     /// The gRPC service definition.
@@ -48,7 +48,7 @@ public final class PeerService {
     private void answer(PeerCall call, byte[] request, StreamObserver<byte[]> observer) {
         try {
             var _ =
-                    answers.answer(call, Request.read(request))
+                    handler.answer(call, Request.read(request))
                             .whenComplete((answer, failure) -> {
                                 if (failure == null) {
                                     observer.onNext(answer);
@@ -86,7 +86,7 @@ public final class PeerService {
                 return; // entries after a rejected one are resent with it
             }
             try {
-                answers.propose(Request.read(entry), this::end);
+                handler.propose(Request.read(entry), this::end);
             } catch (RuntimeException e) {
                 end(e);
             }

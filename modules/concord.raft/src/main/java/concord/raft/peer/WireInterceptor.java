@@ -35,8 +35,8 @@ public final class WireInterceptor implements ServerInterceptor {
         if (message instanceof byte[] bytes) {
             return Request.read(bytes).from();
         }
-        @Nullable RaftRpcRequestProto head = RaftHead.of(message);
-        return head == null ? "" : RaftHead.from(head);
+        @Nullable RaftRpcRequestProto head = RaftHeader.of(message);
+        return head == null ? "" : RaftHeader.from(head);
     }
 
     private final class Forward<I> extends SimpleForwardingServerCallListener<I> {

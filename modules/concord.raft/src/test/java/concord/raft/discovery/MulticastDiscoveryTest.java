@@ -59,7 +59,7 @@ class MulticastDiscoveryTest {
             }
             // Again and again: a copy of what it said last may be read after the first time.
             await(() -> {
-                clock.pass(HeardMembers.SILENCE.plusNanos(1));
+                clock.pass(DiscoveredMembers.SILENCE.plusNanos(1));
                 return one.endpoints().equals(Set.of(ONE));
             });
             try (Discovery _ = open("n2", THREE, SECRET)) {
@@ -77,7 +77,7 @@ class MulticastDiscoveryTest {
             link.send(() -> recorded);
             await(() -> one.endpoints().contains(TWO));
 
-            clock.pass(HeardMembers.SILENCE.plusNanos(1));
+            clock.pass(DiscoveredMembers.SILENCE.plusNanos(1));
             link.send(() -> recorded);
             link.send(() -> format.write(announcement("n3", THREE, 2)));
             await(() -> one.endpoints().contains(THREE)); // and so the one before was received

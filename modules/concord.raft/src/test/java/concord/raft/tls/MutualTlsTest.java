@@ -180,12 +180,12 @@ class MutualTlsTest {
             assertEquals(Authority.serial(one), Handshake.meet(server, client).ofServer());
         }
         assertEquals(1, log.lines().size(), log.lines()::toString);
-        assertTrue(log.lines().getFirst().contains("those before are kept: raft.tls.key"));
+        assertTrue(log.lines().getFirst().contains("the previous ones stay in use: raft.tls.key"));
 
         Files.delete(key);
         clock.pass(ReloadingFiles.PAUSE);
         assertEquals(Authority.serial(one), Handshake.meet(server, client).ofServer());
-        assertTrue(log.lines().getLast().contains(key + " is not there"));
+        assertTrue(log.lines().getLast().contains(key + " does not exist"));
 
         Path written = Files.writeString(key.resolveSibling("new.pem"), renewed.keyPem());
         Files.move(written, key, StandardCopyOption.ATOMIC_MOVE);

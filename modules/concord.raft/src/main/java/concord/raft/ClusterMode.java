@@ -1,0 +1,411 @@
+package concord.raft;
+
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Settings;
+import concord.core.spi.Surroundings;
+import concord.raft.commit.Router;
+import concord.raft.config.NetworkSettings;
+import concord.raft.config.RaftSettings;
+import concord.raft.discovery.Discovery;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.GroupFiles;
+import concord.raft.disk.StoredMembership;
+import concord.raft.form.ClusterId;
+import concord.raft.form.Formation;
+import concord.raft.form.Introduction;
+import concord.raft.members.AddressAnnouncer;
+import concord.raft.members.ClusterMaintenance;
+import concord.raft.members.ClusterView;
+import concord.raft.members.LeadershipTransfer;
+import concord.raft.members.Membership;
+import concord.raft.members.RaftCluster;
+import concord.raft.members.Removal;
+import concord.raft.members.RemovalDetector;
+import concord.raft.members.RemovalEvidence;
+import concord.raft.net.Followers;
+import concord.raft.peer.Addresses;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerService;
+import concord.raft.read.ReadBarrier;
+import concord.raft.server.RaftMember;
+import concord.raft.server.RatisConfiguration;
+import concord.raft.server.Transport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/// Runs Raft as a member of a networked cluster.
+final class ClusterMode extends RaftMode implements ClusterView {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+
+    /// How long startup waits for a leader. The member opens even without one, since it may be the
+    /// first to restart.
+    private static final long READY_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long PAUSE_MILLIS = 10;
+
+    private final Components member;
+    private final Peer self;
+    private final String name;
+    private final DataDirectory directory;
+    private final Discovery discovery;
+    private final Links links;
+    private final Followers followers = new Followers();
+    private final Formation formation;
+    private final Optional<ClusterId> known;
+    private final RaftMember raft;
+    private final LeadershipTransfer leadershipTransfer;
+    private final Router router;
+    private final ReadBarrier barrier;
+    private final ClusterMaintenance maintenance;
+    private final AddressAnnouncer announcer;
+    private final Addresses addresses = new Addresses();
+    private final Removal removal;
+    private final RemovalDetector removalDetector;
+    private volatile @Nullable ClusterId id;
+    private volatile @Nullable RaftCluster cluster;
+
+    ClusterMode(
+            Settings settings,
+            Surroundings surroundings,
+            DataDirectory directory,
+            Components member)
+            throws IOException {
+        super(member.clock());
+        this.member = member;
+        this.directory = directory;
+        this.name = settings.get(Settings.CLUSTER_NAME);
+        Duration silence = RatisConfiguration.electionTimeoutMax(settings);
+        this.known = directory.cluster();
+        if (known.isPresent()) {
+            new GroupFiles(directory, known.get()).requireAll(); // before anything listens
+        }
+        NetworkSettings network = NetworkSettings.of(settings);
+        this.self = network.self();
+        network.requireFreePort();
+        int expected = network.expected();
+        GrpcTlsConfig tls = network.tls(surroundings);
+        // Discovery starts listening, so all settings are validated before it.
+        this.discovery = network.discovery(surroundings);
+        this.links =
+                new Links(
+                        self.id(),
+                        () -> id == null ? "" : String.valueOf(id),
+                        tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
+                        Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
+        this.formation =
+                new Formation(
+                        self, name, expected, network.isStatic(), discovery, links, directory);
+        this.removal = new Removal(self.id());
+        if (known.isPresent()) {
+            new GroupFiles(directory, known.get())
+                    .prepare(formation.founders(known.get().toString()));
+            StoredMembership.members(directory.group(known.get())).ifPresent(removal::applied);
+        }
+        this.raft =
+                new RaftMember(
+                        self.id(),
+                        directory.raft(),
+                        member.logMachine(),
+                        Transport.grpc(
+                                settings,
+                                directory.raft(),
+                                new PeerService(
+                                        new PeerRequestHandler(
+                                                this, self.id(), name, formation, followers,
+                                                member)),
+                                followers,
+                                addresses,
+                                surroundings.wire(),
+                                tls));
+        this.leadershipTransfer = new LeadershipTransfer(self.id(), raft, followers, silence);
+        this.router = new Router(raft::submit, member.committer(), links, this, member.common());
+        this.barrier =
+                new ReadBarrier(this, links, member.applied(), member.readCompleter(), silence);
+        this.maintenance =
+                new ClusterMaintenance(
+                        this,
+                        links,
+                        member.clock(),
+                        silence,
+                        settings.get(RaftSettings.CHECK_INTERVAL),
+                        this::checkStates);
+        this.announcer =
+                new AddressAnnouncer(
+                        this, self, network.addressSetting(), addresses, discovery, links, silence);
+        this.removalDetector =
+                new RemovalDetector(
+                        new RemovalEvidence(this, removal, member.applied(), links, silence)
+                                ::isRemoved,
+                        maintenance::isWithoutLeader,
+                        () -> removal.failure(name));
+    }
+
+    @Override
+    public RaftMember raft() {
+        return raft;
+    }
+
+    @Override
+    Router router() {
+        return router;
+    }
+
+    @Override
+    Optional<Path> segments() {
+        return known.map(directory::segments);
+    }
+
+    @Override
+    void start() throws IOException {
+        known.ifPresent(it -> id = it);
+        raft.start();
+        if (known.isPresent()) {
+            enter(known.get(), formation.founders(known.get().toString()));
+            return;
+        }
+        Formation.Outcome outcome = formation.await();
+        ClusterId joined = ClusterId.parse(outcome.cluster());
+        directory.join(joined);
+        new GroupFiles(directory, joined).prepare(outcome.members());
+        enter(joined, outcome.members());
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Member {0} is in cluster {1} ({2}).",
+                self.id(),
+                name,
+                joined);
+    }
+
+    private void enter(ClusterId joined, Collection<Peer> members) throws IOException {
+        raft.join(joined, members);
+        cluster =
+                new RaftCluster(
+                        self.id(),
+                        new Membership(
+                                self.id(),
+                                name,
+                                joined,
+                                raft,
+                                links,
+                                leadershipTransfer,
+                                member.check(),
+                                member.common(),
+                                member.observer()),
+                        links,
+                        this);
+        id = joined;
+    }
+
+    @Override
+    CompletableFuture<Void> learnTime() {
+        return maintenance.learnTime();
+    }
+
+    @Override
+    void awaitReady(Supplier<@Nullable String> stopped) {
+        long end = System.nanoTime() + READY_LIMIT_NANOS;
+        while (stopped.get() == null && System.nanoTime() < end) {
+            try {
+                barrier.pass(Consistency.LEADER).get(50, TimeUnit.MILLISECONDS);
+                // This member may be elected at any moment, and then needs the log time.
+                otherLeader().map(maintenance::askClock).ifPresent(CompletableFuture::join);
+                if (announcer.isKnown()) {
+                    return;
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ConcordException.OpenFailed("interrupted while opening", e);
+            } catch (ExecutionException | TimeoutException e) {
+                LOG.log(System.Logger.Level.TRACE, "no leader yet", e);
+            }
+        }
+        announcer
+                .refusal()
+                .ifPresent(why -> {
+                    throw new ConcordException.OpenFailed(why);
+                });
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "Member {0} started without a leader: it serves only eventual reads"
+                        + " until a majority of the members is reachable.",
+                self.id());
+    }
+
+    @Override
+    void watch() {
+        noteMembers();
+        router.watch();
+        maintenance.tick();
+        announcer.tick();
+    }
+
+    /// Updates the member set, unless this member is still joining and not in the configuration.
+    private void noteMembers() {
+        List<String> all =
+                raft.configuration().map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
+                        .map(peer -> peer.getId().toString())
+                        .toList();
+        if (all.contains(self.id())) {
+            member.common().members(all);
+        }
+    }
+
+    @Override
+    CompletableFuture<Void> barrier(Consistency level) {
+        return barrier.pass(level);
+    }
+
+    @Override
+    public List<ReadBarrier.Electorate> electorates() {
+        return raft.configuration()
+                .map(configuration ->
+                        Stream.of(configuration.getCurrentPeers(), configuration.getPreviousPeers())
+                                .filter(peers -> !peers.isEmpty())
+                                .map(this::electorate)
+                                .toList())
+                .orElseThrow(() -> new IllegalStateException("this member is starting"));
+    }
+
+    private ReadBarrier.Electorate electorate(Collection<RaftPeer> peers) {
+        List<Peer> others =
+                peers.stream()
+                        .filter(peer -> !peer.getId().toString().equals(self.id()))
+                        .flatMap(this::reached)
+                        .toList();
+        return new ReadBarrier.Electorate(
+                others, peers.stream().anyMatch(peer -> peer.getId().toString().equals(self.id())));
+    }
+
+    @Override
+    public Optional<Peer> otherLeader() {
+        return heardLeader().filter(leader -> maintenance.silence(leader).isEmpty());
+    }
+
+    @Override
+    public Optional<String> noLeaderReason() {
+        if (isLeading()) {
+            return Optional.empty();
+        }
+        Optional<Peer> leader = heardLeader();
+        return leader.isEmpty()
+                ? Optional.of(
+                        announcer.problem().map(why -> NO_LEADER + ": " + why).orElse(NO_LEADER))
+                : maintenance
+                        .silence(leader.get())
+                        .map(why ->
+                                "this member cannot reach the leader " + leader.get() + ": " + why);
+    }
+
+    @Override
+    public Optional<Peer> heardLeader() {
+        Optional<String> leader = raft.leader().filter(it -> !it.equals(self.id()));
+        return leader.flatMap(
+                it -> others().stream().filter(peer -> peer.id().equals(it)).findFirst());
+    }
+
+    AddressAnnouncer announcer() {
+        return announcer;
+    }
+
+    @Override
+    public List<Peer> others() {
+        return raft.configuration().map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
+                .filter(peer -> !peer.getId().toString().equals(self.id()))
+                .flatMap(this::reached)
+                .toList();
+    }
+
+    /// A member at its current address.
+    private Stream<Peer> reached(RaftPeer peer) {
+        String id = peer.getId().toString();
+        return addresses.of(id).map(address -> new Peer(id, address)).stream();
+    }
+
+    @Override
+    Cluster cluster() {
+        RaftCluster now = cluster;
+        if (now == null) {
+            throw new ConcordException.Unavailable("this member has not joined a cluster yet");
+        }
+        return now;
+    }
+
+    @Override
+    void membersChanged(RaftConfiguration configuration) {
+        removal.applied(configuration);
+        super.membersChanged(configuration);
+    }
+
+    /// Ratis closes a member that it knows was removed. A member that merely stops hearing from its
+    /// leader has to detect its removal itself.
+    @Override
+    Optional<Throwable> failure() {
+        return removalDetector.tick(raft.failure(), maintenance.shouldAskWhyNoLeader());
+    }
+
+    private void checkStates() {
+        RaftCluster now = cluster;
+        if (now != null && leads().isPresent()) {
+            now.compareStates();
+        }
+    }
+
+    @Override
+    public Optional<ClusterId> id() {
+        return Optional.ofNullable(id);
+    }
+
+    Optional<RaftCluster> entered() {
+        return Optional.ofNullable(cluster);
+    }
+
+    @Override
+    public boolean heard(Peer from, Introduction told) {
+        boolean isMember =
+                told.node().equals(from.id()) && told.cluster().equals(String.valueOf(id));
+        if (isMember) {
+            member.common().heard(from.id(), told.capabilities());
+        }
+        return isMember;
+    }
+
+    CompletionStage<Long> readIndex(Consistency level) {
+        return barrier.readIndex(level);
+    }
+
+    @Override
+    void leave() {
+        leadershipTransfer.leave();
+    }
+
+    @Override
+    void end() {
+        formation.close();
+        router.close();
+        maintenance.close();
+        links.close();
+        raft.close();
+        discovery.close();
+    }
+}

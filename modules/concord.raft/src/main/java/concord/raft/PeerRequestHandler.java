@@ -1,0 +1,213 @@
+package concord.raft;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Consistency;
+import concord.raft.commit.LogEntry;
+import concord.raft.disk.RepairAdvice;
+import concord.raft.form.ClusterId;
+import concord.raft.form.Formation;
+import concord.raft.form.Introduction;
+import concord.raft.form.Json;
+import concord.raft.members.RaftCluster;
+import concord.raft.net.Followers;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
+import concord.raft.peer.Request;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Handles requests from other members. Callers outside the cluster can only ask for an
+/// introduction or take part in formation.
+final class PeerRequestHandler implements PeerService.Handler {
+
+    private final ClusterMode mode;
+    private final String node;
+    private final String cluster;
+    private final Formation formation;
+    private final Followers followers;
+    private final RaftMode.Components member;
+
+    /// @param cluster the value of `cluster.name`
+    PeerRequestHandler(
+            ClusterMode mode,
+            String node,
+            String cluster,
+            Formation formation,
+            Followers followers,
+            RaftMode.Components member) {
+        this.mode = mode;
+        this.node = node;
+        this.cluster = cluster;
+        this.formation = formation;
+        this.followers = followers;
+        this.member = member;
+    }
+
+    @Override
+    public CompletionStage<byte[]> answer(PeerCall call, Request request) {
+        if (call != PeerCall.HELLO && call != PeerCall.FORM && !isOfThisCluster(request)) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(
+                            node
+                                    + " is in cluster "
+                                    + mode.id().map(ClusterId::toString).orElse("none")
+                                    + ", and "
+                                    + request.from()
+                                    + " in "
+                                    + request.cluster()));
+        }
+        return switch (call) {
+            case HELLO -> done(introduction().with(member.common().own()).encoded());
+            case FORM -> form(request);
+            case TERM -> term(request);
+            case CLOCK -> clock();
+            case READ_INDEX -> readIndex(request);
+            case MANAGE -> manage(request.from(), Json.read(request.content()));
+            case STATE_HASH ->
+                    member.check()
+                            .of(Long.parseLong(text(request.content())))
+                            .thenApply(hash -> hash.getBytes(StandardCharsets.US_ASCII));
+            case PROPOSE -> throw new IllegalArgumentException("entries must be sent on a stream");
+        };
+    }
+
+    /// The introduction of this member.
+    private Introduction introduction() {
+        Optional<ClusterId> own = mode.id();
+        if (own.isEmpty()) {
+            return formation.introduction();
+        }
+        Optional<RaftConfiguration> now = mode.raft().configuration();
+        List<Peer> members =
+                now.map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
+                        .flatMap(peer -> Peer.of(peer).stream())
+                        .toList();
+        return new Introduction(
+                node,
+                cluster,
+                own.get().toString(),
+                "",
+                members,
+                now.map(RaftConfiguration::getLogEntryIndex).orElse(Introduction.NOWHERE));
+    }
+
+    private boolean isOfThisCluster(Request request) {
+        return mode.id().filter(own -> own.toString().equals(request.cluster())).isPresent();
+    }
+
+    /// Reports the current term. A member without a term cannot vouch that no newer one exists: it
+    /// may have lost its log. The request may name its recipient, because another member may have
+    /// taken over the address.
+    private CompletionStage<byte[]> term(Request request) {
+        String asked = text(request.content());
+        if (!asked.isEmpty() && !asked.equals(node)) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("this is " + node + ", not " + asked));
+        }
+        long term = mode.raft().term();
+        return term > 0
+                ? done(number(term))
+                : CompletableFuture.failedFuture(
+                        new IllegalStateException(node + " has no term yet"));
+    }
+
+    /// Reports the log time, or fails if it is unknown: the wall clock is no substitute.
+    private CompletionStage<byte[]> clock() {
+        return member.clock().isKnown()
+                ? done(number(member.clock().now()))
+                : CompletableFuture.failedFuture(
+                        new IllegalStateException(node + " does not know the log time"));
+    }
+
+    private CompletionStage<byte[]> readIndex(Request request) {
+        if (mode.leads().isEmpty()) {
+            return notLeader();
+        }
+        followers.waits(request.from());
+        return mode.readIndex(Consistency.of(text(request.content())))
+                .thenApply(PeerRequestHandler::number);
+    }
+
+    private CompletionStage<byte[]> form(Request request) {
+        JsonNode step = Json.read(request.content());
+        Optional<ClusterId> own = mode.id();
+        if (own.isPresent()) {
+            return step.path("cluster").asText().equals(own.get().toString())
+                    ? done(new byte[0])
+                    : CompletableFuture.failedFuture(
+                            new IllegalStateException(node + " is in another cluster"));
+        }
+        try {
+            return done(formation.answer(request.from(), step));
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private CompletionStage<byte[]> manage(String from, JsonNode request) {
+        if (request.path("do").asText().equals("move")) {
+            return mode.announcer().heard(from, request);
+        }
+        if (request.path("do").asText().equals("stop")) {
+            member.stop()
+                    .accept(
+                            "the state of this member differs from that of the majority at index "
+                                    + request.path("index").asLong()
+                                    + ". Keep a copy of its data directory for a report. "
+                                    + RepairAdvice.REBUILD);
+            return done(new byte[0]);
+        }
+        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        Thread.startVirtualThread(() -> {
+            try {
+                RaftCluster cluster =
+                        mode.entered()
+                                .orElseThrow(
+                                        () -> new IllegalStateException(node + " is starting"));
+                answer.complete(cluster.answer(request));
+            } catch (RuntimeException e) {
+                answer.completeExceptionally(e);
+            }
+        });
+        return answer;
+    }
+
+    @Override
+    public void propose(Request entry, Consumer<Throwable> broken) {
+        if (!isOfThisCluster(entry) || mode.leads().isEmpty()) {
+            broken.accept(new IllegalStateException(node + " is not the leader"));
+        } else {
+            followers.waits(entry.from());
+            if (!entry.traces().isEmpty()) {
+                LogEntry head = LogEntry.read(ByteBuffer.wrap(entry.content()));
+                member.steps().forwarded(head.origin(), entry.traces());
+            }
+            mode.raft().submit(entry.content(), broken);
+        }
+    }
+
+    private static CompletionStage<byte[]> done(byte[] answer) {
+        return CompletableFuture.completedFuture(answer);
+    }
+
+    private CompletionStage<byte[]> notLeader() {
+        return CompletableFuture.failedFuture(
+                new IllegalStateException(node + " is not the leader"));
+    }
+
+    private static byte[] number(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.US_ASCII);
+    }
+}

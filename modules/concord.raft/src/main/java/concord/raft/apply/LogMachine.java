@@ -1,0 +1,410 @@
+package concord.raft.apply;
+
+import concord.core.ConcordException;
+import concord.core.spi.Machine;
+import concord.core.spi.Origin;
+import concord.core.spi.Position;
+import concord.raft.commit.Batch;
+import concord.raft.commit.LogEntry;
+import concord.raft.commit.TraceSteps;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.LogProgress;
+import concord.raft.disk.ReceivedSnapshots;
+import concord.raft.disk.RepairAdvice;
+import concord.raft.disk.Snapshots;
+import concord.raft.peer.RefusedEntry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/// Adapts core's state machine to Ratis. Entries are applied in order and synchronously: a failed
+/// or late future would let Ratis continue without the entry.
+public final class LogMachine extends BaseStateMachine
+        implements StateMachine.EventApi,
+                StateMachine.LeaderEventApi,
+                StateMachine.FollowerEventApi {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final CompletableFuture<Message> DONE =
+            CompletableFuture.completedFuture(Message.EMPTY);
+
+    private final Machine machine;
+    private final Snapshots snapshots;
+    private final LogListener listener;
+    private final LogClock clock;
+    private final TraceSteps steps;
+
+    /// Held by the thread that applies, captures or restores.
+    private final Object applyLock = new Object();
+
+    private volatile boolean broken;
+    private volatile boolean isPartial;
+    private volatile boolean ended;
+    private volatile boolean hasSkipped;
+
+    /// The last entry actually applied, if later ones were skipped.
+    private volatile @Nullable TermIndex last;
+
+    private volatile boolean isLoading;
+    private volatile @Nullable LogProgress progress;
+    private volatile ReceivedSnapshots received = new ReceivedSnapshots(Path.of(""));
+    private volatile List<Path> transfers = List.of();
+
+    public LogMachine(
+            Machine machine,
+            Snapshots snapshots,
+            LogListener listener,
+            LogClock clock,
+            TraceSteps steps) {
+        this.machine = machine;
+        this.snapshots = snapshots;
+        this.listener = listener;
+        this.clock = clock;
+        this.steps = steps;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
+            throws IOException {
+        super.initialize(server, groupId, storage);
+        Path group = storage.getStorageDir().getRoot().toPath();
+        this.received = new ReceivedSnapshots(group);
+        received.deleteAll();
+        snapshots.init(storage);
+        load();
+        snapshots.joinLog();
+        progress = new LogProgress(server, groupId, group);
+        getLifeCycle().startAndTransition(() -> {});
+    }
+
+    private @Nullable TermIndex load() {
+        Snapshots.@Nullable Loaded loaded;
+        synchronized (applyLock) {
+            loaded = snapshots.load();
+        }
+        if (loaded == null) {
+            return null;
+        }
+        setLastAppliedTermIndex(loaded.at());
+        clock.applied(loaded.logTimeMillis()); // no later entry may exist to provide it
+        listener.onAdvanced(loaded.at().getIndex());
+        return loaded.at();
+    }
+
+    /// Called by Ratis before it installs another member's snapshot. Throws while the previous
+    /// snapshot is still loading, and the leader then sends it again.
+    @Override
+    public void pause() {
+        try {
+            transfers = received.force();
+            // Order matters: the previous snapshot may be installed and loaded at any moment.
+            if (!snapshots.hasUnloadedSnapshot()
+                    && !isLoading
+                    && getLifeCycleState() == LifeCycle.State.PAUSED) {
+                received.settle(); // the previous snapshot was not installed
+                return;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    /// Called by Ratis when the received snapshot is installed.
+    @Override
+    public void reinitialize() throws IOException {
+        isLoading = true;
+        try {
+            DataDirectory.force(received.group());
+            @Nullable TermIndex at = load();
+            if (at == null) {
+                throw new IOException("the snapshot file is missing");
+            }
+            getLifeCycle().startAndTransition(() -> {});
+            isLoading = false;
+            listener.onReplaced(at.getIndex());
+            deleteReceived();
+        } catch (IOException | RuntimeException e) {
+            broken = true;
+            listener.onFailed(
+                    "the leader's snapshot could not be loaded ("
+                            + e.getMessage()
+                            + "). "
+                            + RepairAdvice.REBUILD,
+                    e);
+            throw e;
+        }
+    }
+
+    /// Deletes the remains of incomplete transfers. On failure they stay until the next start.
+    private void deleteReceived() {
+        try {
+            received.delete(transfers);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot delete partially received snapshots", e);
+        }
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return snapshots.storage();
+    }
+
+    @Override
+    public EventApi event() {
+        return this;
+    }
+
+    @Override
+    public LeaderEventApi leaderEvent() {
+        return this;
+    }
+
+    @Override
+    public FollowerEventApi followerEvent() {
+        return this;
+    }
+
+    /// Called by Ratis before this member stands for election; see `RatisConfiguration`.
+    @Override
+    public void notifyExtendedNoLeader(RoleInfoProto role) {
+        LogProgress known = progress;
+        if (known != null) {
+            known.restoreCommitIndex();
+        }
+    }
+
+    /// Records how far the log is synced.
+    public void recordSyncedIndex() {
+        LogProgress known = progress;
+        if (known != null) {
+            known.recordSyncedIndex();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        super.close();
+        LogProgress known = progress;
+        if (known != null) {
+            known.close();
+        }
+    }
+
+    /// On the leader: stamps the entry with log time. The state machine keeps time monotonic,
+    /// whatever order entries are stamped in.
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) {
+        byte[] entry =
+                request.getMessage() instanceof EntryMessage own
+                        ? own.entry()
+                        : request.getMessage().getContent().toByteArray();
+        LogEntry.stamp(entry, clock.stamp());
+        TransactionContext transaction =
+                TransactionContext.newBuilder()
+                        .setClientRequest(request)
+                        .setStateMachine(this)
+                        .setLogData(UnsafeByteOperations.unsafeWrap(entry))
+                        .build();
+        long most = listener.entryMaxBytes();
+        // Ratis would step down over an entry that exceeds its own limit.
+        return entry.length <= most
+                ? transaction
+                : transaction.setException(
+                        new RefusedEntry(
+                                LogEntry.read(ByteBuffer.wrap(entry)).origin(),
+                                "the request has "
+                                        + entry.length
+                                        + " bytes, but the cluster accepts at most "
+                                        + most
+                                        + ": the smallest limits.value-max-bytes of all members"
+                                        + " applies"));
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        synchronized (applyLock) {
+            return ended ? skip(transaction) : applyLocked(transaction);
+        }
+    }
+
+    /// Skips an entry but reports it as applied. Ratis reads all committed entries before it
+    /// closes, and would keep unapplied ones in memory.
+    private CompletableFuture<Message> skip(TransactionContext transaction) {
+        if (!hasSkipped) {
+            hasSkipped = true;
+            last = getLastAppliedTermIndex();
+        }
+        updateLastAppliedTermIndex(TermIndex.valueOf(transaction.getLogEntry()));
+        return DONE;
+    }
+
+    private CompletableFuture<Message> applyLocked(TransactionContext transaction) {
+        LogEntryProto proto = transaction.getLogEntry();
+        TermIndex at = TermIndex.valueOf(proto);
+        try {
+            ByteString data = proto.getStateMachineLogEntry().getLogData();
+            LogEntry entry = LogEntry.read(data.asReadOnlyByteBuffer());
+            long start = System.nanoTime();
+            int commands = apply(at, entry, start);
+            listener.onTimed(at.getIndex(), commands, System.nanoTime() - start);
+            updateLastAppliedTermIndex(at);
+            clock.applied(entry.logTimeMillis());
+            snapshots.applied(at, data.size());
+            if (entry.isCheck()) {
+                listener.onCheck(at.getIndex());
+            }
+            listener.onAdvanced(at.getIndex());
+            return DONE;
+        } catch (Throwable e) {
+            isPartial = true;
+            end();
+            if (e instanceof ConcordException.OpenFailed refused) {
+                machine.release(); // Ratis still reads the rest of the log, which needs heap
+                listener.onFailed(String.valueOf(refused.getMessage()), refused);
+                return DONE;
+            }
+            listener.onFailed(
+                    "entry "
+                            + at
+                            + " could not be applied ("
+                            + e.getMessage()
+                            + "). No further entries are applied, to protect the data; please"
+                            + " report this with the log",
+                    e);
+            // Closing Ratis waits for this thread, and would hang if it threw.
+            return DONE;
+        }
+    }
+
+    /// Stops applying entries. Ratis closes only after all committed entries are applied, which
+    /// could be a long replay; skipped entries remain in the log.
+    public void end() {
+        ended = true;
+    }
+
+    /// Takes a snapshot of the applied state.
+    public void makeSnapshot() {
+        synchronized (applyLock) {
+            TermIndex at = lastWhole();
+            if (at != null && at.getIndex() > snapshots.durableIndex()) {
+                snapshots.make(at);
+            }
+        }
+    }
+
+    /// The log position of the state; null if an entry may be partially applied.
+    public @Nullable TermIndex lastWhole() {
+        if (isPartial) {
+            return null;
+        }
+        return hasSkipped ? last : getLastAppliedTermIndex();
+    }
+
+    /// Whether the state can no longer follow the log, in which case Ratis is about to close.
+    public boolean isBroken() {
+        return broken;
+    }
+
+    /// @return how many commands took effect
+    private int apply(TermIndex at, LogEntry entry, long startNanos) {
+        Position position = new Position(at.getTerm(), at.getIndex(), entry.logTimeMillis());
+        Origin origin = entry.origin();
+        @Nullable Batch batch = listener.find(origin);
+        if (!machine.admit(origin)) {
+            machine.apply(position, List.of());
+            listener.onNotAdmitted(origin, machine.last(origin.node()));
+            return 0;
+        }
+        if (batch == null || batch.isRefused()) {
+            int commands = machine.apply(position, entry.commandFormat(), entry.commands());
+            if (batch != null) {
+                listener.onApplied(batch);
+            }
+            steps.applied(origin, at.getIndex(), startNanos);
+            return commands;
+        }
+        machine.apply(position, entry.commandFormat(), batch.proposals());
+        listener.onApplied(batch);
+        steps.applied(batch, at.getIndex(), startNanos);
+        return batch.proposals().size();
+    }
+
+    /// Called by Ratis when this member is removed. Only reports the last durable snapshot:
+    /// [Snapshots] schedules snapshots and log compaction.
+    @Override
+    public long takeSnapshot() {
+        return snapshots.durableIndex();
+    }
+
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        if (ended) {
+            return; // earlier entries may have been skipped
+        }
+        updateLastAppliedTermIndex(term, index);
+        listener.onAdvanced(index);
+    }
+
+    @Override
+    public void notifyConfigurationChanged(
+            long term, long index, RaftConfigurationProto configuration) {
+        listener.onMembersChanged(
+                LogProtoUtils.toRaftConfiguration(
+                        LogEntryProto.newBuilder()
+                                .setTerm(term)
+                                .setIndex(index)
+                                .setConfigurationEntry(configuration)
+                                .build()));
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+        listener.onFailed(
+                "the log could not be written ("
+                        + cause.getMessage()
+                        + "). Nothing that was acknowledged is lost. Check the disk of data.dir and"
+                        + " its free space, then start again",
+                cause);
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        listener.onLeaderChanged(leader == null ? "" : leader.toString());
+    }
+
+    @Override
+    public void notifyLeaderReady() {
+        listener.onLeaderReady();
+    }
+
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pending) {
+        listener.onNotLeader();
+    }
+}

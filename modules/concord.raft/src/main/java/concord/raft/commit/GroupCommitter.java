@@ -1,0 +1,396 @@
+package concord.raft.commit;
+
+import concord.core.ConcordException;
+import concord.core.spi.Origin;
+import concord.core.spi.Proposal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Batches proposals, so that many of them share the cost of one Raft round.
+///
+/// A caller encodes its proposal into the open batch. If nothing is in flight the batch is sent at
+/// once, so a single caller never waits. Otherwise the batch grows until it is full or as large as
+/// everything in flight; at most [#MAX_IN_FLIGHT] batches are in flight. Callers often write again
+/// right after a reply, so the next batch lingers for a fraction of a round until as many have
+/// returned. This keeps a group of callers from splitting into halves that each pay a round.
+/// Pending data is bounded: beyond the limit, callers block or are rejected.
+///
+/// A [Connection] carries batches to the current leader. A batch stays in flight until it is
+/// applied locally. If the connection fails, all in-flight batches are resent on the next one, in
+/// the same order and with the same sequence numbers, and the state machine applies each exactly
+/// once.
+///
+/// Only one thread submits at a time, so that log order equals proposal order.
+public final class GroupCommitter {
+
+    /// The capacity of a batch. A larger proposal gets a batch of its own.
+    public static final int BATCH_BYTES = 256 << 10;
+
+    static final int MAX_IN_FLIGHT = 4;
+
+    /// Sending a smaller batch early costs Raft more than it saves its callers in latency.
+    private static final int WORTH_SENDING_BYTES = 16 << 10;
+
+    /// A batch lingers for returning callers for the previous round's duration divided by this.
+    private static final int ROUND_PER_GATHERING = 8;
+
+    private static final long GATHERING_MAX_NANOS = 1_000_000;
+
+    /// A connection to the leader.
+    @FunctionalInterface
+    interface Connection {
+        /// Sends a batch, which may be lost. Does not block.
+        void submit(Batch batch);
+    }
+
+    private final Executor completer;
+
+    private final AtomicLong applied = new AtomicLong();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition gathered = lock.newCondition();
+    private final PendingBudget budget;
+    private final Backlog backlog;
+    private final InFlightBatches inFlight;
+
+    /// The number of proposals the open batch lingers for.
+    private int expected;
+
+    private boolean submitting;
+
+    private @Nullable Connection connection;
+
+    /// @param completer completes the callers' futures, off Raft's threads; it is occupied while a
+    ///   batch lingers
+    /// @param session higher than any earlier session of this member
+    /// @param store throws if the store cannot hold the given number of additional bytes
+    public GroupCommitter(
+            Executor completer,
+            String node,
+            long session,
+            long maxPendingBytes,
+            LongConsumer store) {
+        this.completer = completer;
+        this.budget = new PendingBudget(lock, maxPendingBytes, store);
+        this.inFlight = new InFlightBatches(node, session, MAX_IN_FLIGHT);
+        this.backlog = new Backlog(LogEntry.head(node, session), BATCH_BYTES);
+    }
+
+    /// Accepts a proposal, waiting at most the given time for capacity.
+    public void propose(Proposal proposal, long timeoutNanos) {
+        int length = proposal.length();
+        long size = Batch.size(proposal);
+        lock.lock();
+        try {
+            budget.await(proposal, size, timeoutNanos);
+            backlog.add(proposal, length);
+            if (expected > 0 && backlog.openCount() >= expected) {
+                gathered.signalAll();
+            }
+        } finally {
+            lock.unlock();
+        }
+        pump();
+    }
+
+    /// Submits the batches that are ready, unless another thread is already doing so.
+    private void pump() {
+        lock.lock();
+        if (submitting) {
+            lock.unlock();
+            return;
+        }
+        submitting = true;
+        try {
+            for (Batch next = next(); next != null; next = next()) {
+                Connection to = connection;
+                if (to == null) {
+                    return;
+                }
+                lock.unlock();
+                try {
+                    to.submit(next);
+                } finally {
+                    lock.lock();
+                }
+            }
+        } finally {
+            submitting = false;
+            lock.unlock();
+        }
+    }
+
+    private @Nullable Batch next() {
+        if (connection == null) {
+            return null;
+        }
+        Batch again = inFlight.again();
+        if (again != null) {
+            return again;
+        }
+        if (inFlight.isFull()) {
+            return null;
+        }
+        if (!backlog.hasSealed() && isWorthSending()) {
+            backlog.seal();
+        }
+        Batch next = backlog.poll();
+        if (next != null) {
+            inFlight.launch(next);
+        }
+        return next;
+    }
+
+    /// Whether the open batch is ready: either nothing is in flight and all expected callers have
+    /// returned, or it is as large as everything in flight. Many callers thus keep two halves
+    /// pipelined instead of waiting together, and batches still grow with the load.
+    private boolean isWorthSending() {
+        return inFlight.isEmpty()
+                ? backlog.openCount() >= expected
+                : backlog.openBytes() >= Math.max(inFlight.bytes(), WORTH_SENDING_BYTES);
+    }
+
+    /// Switches to a new connection and first resends the batches in flight.
+    void connect(Connection to) {
+        lock.lock();
+        try {
+            connection = to;
+            inFlight.restart();
+        } finally {
+            lock.unlock();
+        }
+        pump();
+    }
+
+    /// Stops sending until the next [#connect].
+    void disconnect() {
+        lock.lock();
+        try {
+            connection = null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The in-flight batch with this origin, or null if this process has none.
+    public @Nullable Batch find(Origin origin) {
+        if (!origin.isKnown()) {
+            return null;
+        }
+        lock.lock();
+        try {
+            return inFlight.find(origin);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Completes an applied batch, whose proposals now hold their replies.
+    public void applied(Batch batch) {
+        if (batch.settle()) {
+            applied.incrementAndGet();
+            completer.execute(() -> {
+                batch.proposals().forEach(Proposal::complete);
+                leave(batch);
+            });
+        }
+    }
+
+    private void failed(Batch batch, ConcordException failure) {
+        if (batch.settle()) {
+            completer.execute(() -> {
+                batch.proposals().forEach(proposal -> proposal.fail(failure));
+                leave(batch);
+            });
+        }
+    }
+
+    /// Fails the callers of an entry that the leader rejected, as any other leader would.
+    void refused(Origin origin, String why) {
+        @Nullable Batch batch;
+        boolean isUnwritten;
+        lock.lock();
+        try {
+            batch = inFlight.find(origin);
+            isUnwritten = batch != null && batch.refuse();
+        } finally {
+            lock.unlock();
+        }
+        if (batch != null) {
+            List<Proposal> proposals = batch.proposals();
+            ConcordException failure =
+                    isUnwritten
+                            ? new ConcordException.ValueTooLarge(why + ". Nothing was written")
+                            : new ConcordException.Unavailable(
+                                    why
+                                            + ", but another leader may have accepted it: read"
+                                            + " the key to find out");
+            completer.execute(() -> proposals.forEach(proposal -> proposal.fail(failure)));
+        }
+    }
+
+    /// Fails the batches up to `last`, which were skipped by installing another member's snapshot.
+    public void overtaken(Origin last) {
+        List<Batch> taken;
+        lock.lock();
+        try {
+            taken = inFlight.upTo(last);
+        } finally {
+            lock.unlock();
+        }
+        var failure =
+                new ConcordException.Unavailable(
+                        "the write took effect, but its result is unknown because"
+                                + " this member caught up from a snapshot: read the key to find"
+                                + " out");
+        taken.forEach(batch -> failed(batch, failure));
+    }
+
+    /// Renumbers the in-flight batches in a new session, after the log turned out to hold a higher
+    /// session, so that none of them was admitted. Call only while disconnected. Every rejected
+    /// batch triggers a call; only the first has an effect.
+    void beginSession(long higher) {
+        lock.lock();
+        try {
+            inFlight.begin(higher);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void leave(Batch batch) {
+        lock.lock();
+        try {
+            inFlight.land(batch);
+            budget.release(batch.size());
+            if (inFlight.isEmpty() && batch.proposals().size() > 1) {
+                long round = batch.waited(System.nanoTime());
+                gather(
+                        batch.proposals().size(),
+                        Math.min(round / ROUND_PER_GATHERING, GATHERING_MAX_NANOS));
+            }
+        } finally {
+            lock.unlock();
+        }
+        pump();
+    }
+
+    /// Lingers briefly, so that callers that were just answered can join the same batch.
+    private void gather(int callers, long nanos) {
+        long left = nanos;
+        expected = callers;
+        try {
+            while (backlog.openCount() < expected
+                    && !backlog.hasSealed()
+                    && inFlight.isEmpty()
+                    && left > 0) {
+                left = gathered.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            expected = 0;
+        }
+    }
+
+    /// Withdraws an unsent proposal.
+    ///
+    /// @return false if it was already sent or settled
+    public boolean withdraw(Proposal proposal) {
+        lock.lock();
+        try {
+            boolean wasHere = backlog.remove(proposal);
+            if (wasHere) {
+                budget.release(Batch.size(proposal));
+            }
+            return wasHere;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Fails the proposals that have timed out. Those already sent may still be committed.
+    ///
+    /// @param noLeader the reason to report while disconnected
+    public void expire(long nanoTime, String noLeader) {
+        List<Proposal> out = new ArrayList<>();
+        List<Proposal> unsent = new ArrayList<>();
+        boolean isConnected;
+        lock.lock();
+        try {
+            isConnected = connection != null;
+            if (!isConnected || !inFlight.isEmpty()) {
+                backlog.seal(); // starts the open batch's timeout while nothing moves
+            }
+            inFlight.all().forEach(batch -> out.addAll(batch.expired(nanoTime)));
+            unsent.addAll(backlog.removeExpired(nanoTime));
+            if (!unsent.isEmpty()) {
+                budget.release(unsent.stream().mapToLong(Batch::size).sum());
+            }
+        } finally {
+            lock.unlock();
+        }
+        if (!out.isEmpty() || !unsent.isEmpty()) {
+            completer.execute(() -> {
+                out.forEach(it -> it.fail(ConcordException.Timeout.ofWrite(limit(it))));
+                unsent.forEach(it ->
+                        it.fail(
+                                isConnected
+                                        ? ConcordException.Timeout.ofUnsentWrite(limit(it))
+                                        : ConcordException.Unavailable.ofUnsentWrite(
+                                                limit(it), noLeader)));
+            });
+        }
+    }
+
+    private static Duration limit(Proposal proposal) {
+        return Duration.ofNanos(proposal.limitNanos());
+    }
+
+    /// Whether an unsettled batch is in flight.
+    boolean isWaiting() {
+        lock.lock();
+        try {
+            return inFlight.all().stream().anyMatch(batch -> !batch.isSettled());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The number of batches applied so far.
+    long progress() {
+        return applied.get();
+    }
+
+    /// The budget for unsent and in-flight proposals, which also controls admission.
+    public PendingBudget budget() {
+        return budget;
+    }
+
+    /// Rejects new proposals and fails all pending ones.
+    public void stop(String why) {
+        budget.end(why);
+        List<Batch> unsent;
+        List<Batch> out;
+        lock.lock();
+        try {
+            connection = null;
+            unsent = backlog.drain();
+            out = inFlight.all();
+        } finally {
+            lock.unlock();
+        }
+        var unknown =
+                new ConcordException.Unavailable(
+                        why + "; a write in progress may or may not have taken effect");
+        var known = new ConcordException.Unavailable(why + "; nothing was written");
+        out.forEach(batch -> failed(batch, unknown));
+        unsent.forEach(batch -> failed(batch, known));
+    }
+}

@@ -1,0 +1,219 @@
+package concord.raft.commit;
+
+import concord.raft.form.CommonCapabilities;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Leadership;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.RefusedEntry;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Routes the group committer's batches to the leader: to the local Ratis server or to another
+/// member. A failed route is reopened to the current leader, and in-flight batches are resent.
+public final class Router implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+
+    /// The Raft server in this process.
+    @FunctionalInterface
+    public interface LocalServer {
+
+        /// Proposes an entry without blocking.
+        ///
+        /// @param onFailure called if the entry failed or its outcome is unknown
+        void submit(byte[] entry, Consumer<Throwable> onFailure);
+    }
+
+    private sealed interface Route extends GroupCommitter.Connection {
+        void close();
+    }
+
+    private final LocalServer raft;
+    private final GroupCommitter committer;
+    private final Links links;
+    private final Leadership leadership;
+    private final CommonCapabilities common;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("concord-route").factory());
+
+    // Confined to the router thread.
+    private @Nullable Route route;
+    private @Nullable Endpoint to;
+    private @Nullable Endpoint connectedTo;
+    private RouteBackoff backoff = new RouteBackoff();
+
+    public Router(
+            LocalServer raft,
+            GroupCommitter committer,
+            Links links,
+            Leadership leadership,
+            CommonCapabilities common) {
+        this.raft = raft;
+        this.committer = committer;
+        this.links = links;
+        this.leadership = leadership;
+        this.common = common;
+    }
+
+    /// Re-evaluates the route after a change of leader or membership.
+    public void update() {
+        schedule(this::connect, 0);
+    }
+
+    /// Renumbers the in-flight batches in a session above the given one.
+    public void beginSession(long known) {
+        schedule(
+                () -> {
+                    disconnect();
+                    committer.beginSession(known + 1);
+                    connect();
+                },
+                0);
+    }
+
+    /// Replaces the route if it has stalled. Called periodically.
+    public void watch() {
+        schedule(
+                () -> {
+                    Endpoint leader = to;
+                    boolean isStalled =
+                            backoff.isStalled(
+                                    System.nanoTime(), committer.progress(), committer.isWaiting());
+                    if (route != null && isStalled) {
+                        disconnect();
+                        backoff.timedOut();
+                        if (leader != null) {
+                            links.renew(leader);
+                        }
+                    }
+                    connect();
+                },
+                0);
+    }
+
+    private void schedule(Runnable task, long millis) {
+        try {
+            var _ =
+                    thread.schedule(
+                            () -> {
+                                try {
+                                    task.run();
+                                } catch (RuntimeException e) {
+                                    LOG.log(System.Logger.Level.ERROR, "routing failed", e);
+                                }
+                            },
+                            millis,
+                            TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the router is closed", e);
+        }
+    }
+
+    private void connect() {
+        if (leadership.leads().isPresent()) {
+            if (!(route instanceof Local)) {
+                disconnect();
+                connect(new Local(), null);
+            }
+            return;
+        }
+        Optional<Endpoint> leader = leadership.otherLeader().map(Peer::address);
+        if (leader.isEmpty()) {
+            disconnect();
+        } else if (!(route instanceof Remote) || !leader.get().equals(to)) {
+            disconnect();
+            connect(new Remote(leader.get()), leader.get());
+        }
+    }
+
+    private void connect(Route next, @Nullable Endpoint end) {
+        route = next;
+        to = end;
+        if (!Objects.equals(connectedTo, end)) {
+            connectedTo = end;
+            backoff = new RouteBackoff(); // the previous leader's delays do not apply
+        }
+        backoff.connected(System.nanoTime());
+        committer.connect(next);
+    }
+
+    private void disconnect() {
+        Route old = route;
+        if (old != null) {
+            route = null;
+            to = null;
+            committer.disconnect();
+            old.close();
+        }
+    }
+
+    private void broken(Route which, Throwable cause) {
+        LOG.log(System.Logger.Level.DEBUG, "the route to the leader failed", cause);
+        RefusedEntry.in(cause)
+                .ifPresent(entry ->
+                        committer.refused(entry.origin(), String.valueOf(entry.getMessage())));
+        schedule(
+                () -> {
+                    if (route == which) {
+                        disconnect();
+                        schedule(this::connect, backoff.broken(committer.progress()));
+                    }
+                },
+                0);
+    }
+
+    private byte[] attempt(Batch batch) {
+        byte[] entry = batch.attempt();
+        LogEntry.format(entry, common.now().commandFormat());
+        return entry;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    private final class Local implements Route {
+        @Override
+        public void submit(Batch batch) {
+            raft.submit(attempt(batch), failure -> broken(this, failure));
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private final class Remote implements Route {
+        private final Links.EntryStream stream;
+
+        Remote(Endpoint leader) {
+            this.stream = links.propose(leader, failure -> broken(this, failure));
+        }
+
+        @Override
+        public void submit(Batch batch) {
+            try {
+                stream.send(attempt(batch), batch.traces());
+            } catch (IllegalStateException e) {
+                broken(this, e); // the stream is already closed
+            }
+        }
+
+        @Override
+        public void close() {
+            try {
+                stream.close();
+            } catch (IllegalStateException e) {
+                LOG.log(System.Logger.Level.DEBUG, "the stream was already closed", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package concord.raft.config;
+
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.spi.Surroundings;
+import concord.raft.discovery.Discovery;
+import concord.raft.discovery.DnsDiscovery;
+import concord.raft.discovery.MulticastDiscovery;
+import concord.raft.discovery.StaticDiscovery;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.MemberList;
+import concord.raft.peer.Peer;
+import concord.raft.tls.MemberFiles;
+import concord.raft.tls.MutualTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.jspecify.annotations.Nullable;
+
+/// The network settings, validated together.
+///
+/// @param settings all settings
+/// @param members the value of `cluster.members`, if set
+/// @param self this member, at its advertised address
+public record NetworkSettings(Settings settings, Optional<MemberList> members, Peer self) {
+
+    private static final long KEPT_LOG_MAX_BYTES = 64L << 20;
+
+    /// Whether the member is standalone and opens no port.
+    public static boolean isAlone(Settings settings) {
+        return settings.get(RaftSettings.MEMBERS).isEmpty()
+                && settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.STATIC;
+    }
+
+    /// The minimum amount of log retained after a snapshot: none for a standalone member, and in a
+    /// cluster a fraction of the snapshot threshold, for slightly lagging followers.
+    public static long keptLogBytes(Settings settings) {
+        return isAlone(settings)
+                ? 0
+                : Math.min(KEPT_LOG_MAX_BYTES, settings.get(RaftSettings.SNAPSHOT_LOG_BYTES) / 4);
+    }
+
+    public static NetworkSettings of(Settings settings) {
+        String node = settings.get(Settings.NODE_ID);
+        String named = settings.get(RaftSettings.MEMBERS);
+        Optional<MemberList> members =
+                named.isEmpty() ? Optional.empty() : Optional.of(MemberList.parse(named));
+        String advertised = settings.get(RaftSettings.ADVERTISE);
+        Peer self =
+                !advertised.isEmpty()
+                        ? new Peer(node, Endpoint.parse(RaftSettings.ADVERTISE.name(), advertised))
+                        : members.isPresent()
+                                ? members.get().self(node)
+                                : listening(settings, node);
+        return new NetworkSettings(settings, members, self);
+    }
+
+    /// The name of the setting that determines the advertised address.
+    public String addressSetting() {
+        return !settings.get(RaftSettings.ADVERTISE).isEmpty()
+                ? RaftSettings.ADVERTISE.name()
+                : members.isPresent() ? RaftSettings.MEMBERS.name() : RaftSettings.PORT.name();
+    }
+
+    private static Peer listening(Settings settings, String node) {
+        Endpoint listens =
+                new Endpoint(settings.get(RaftSettings.HOST), settings.get(RaftSettings.PORT));
+        if (listens.isWildcard()) {
+            throw new ConcordException.OpenFailed(
+                    "raft.host is "
+                            + listens.host()
+                            + ", to which no member can connect; set raft.advertise to the"
+                            + " address at which the other members reach this one, such as"
+                            + " 10.0.0.1:7000");
+        }
+        return new Peer(node, listens);
+    }
+
+    public boolean isStatic() {
+        return settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.STATIC;
+    }
+
+    /// The number of members required to form a new cluster.
+    public int expected() {
+        int set = settings.get(RaftSettings.BOOTSTRAP_EXPECT);
+        if (set > 0) {
+            return set;
+        }
+        return members.map(it -> it.peers().size())
+                .orElseThrow(() ->
+                        new ConcordException.OpenFailed(
+                                "cluster.bootstrap-expect is required when"
+                                        + " cluster.discovery is dns or multicast; set it to"
+                                        + " the number of members that form the cluster, the"
+                                        + " same on all of them"));
+    }
+
+    public Discovery discovery(Surroundings surroundings) {
+        return switch (settings.get(RaftSettings.DISCOVERY)) {
+            case STATIC -> StaticDiscovery.of(members.orElseThrow());
+            case DNS -> {
+                String dnsName = settings.get(RaftSettings.DNS_NAME);
+                if (dnsName.isEmpty()) {
+                    throw new ConcordException.OpenFailed(
+                            "cluster.discovery is dns; set cluster.dns-name to a name"
+                                    + " that resolves to the addresses of all members");
+                }
+                yield DnsDiscovery.of(dnsName, settings.get(RaftSettings.PORT));
+            }
+            case MULTICAST ->
+                    MulticastDiscovery.open(
+                            settings.get(RaftSettings.MULTICAST_GROUP),
+                            settings.get(Settings.CLUSTER_NAME),
+                            self,
+                            settings.get(RaftSettings.SECRET),
+                            surroundings);
+        };
+    }
+
+    /// Fails early, with the operating system's reason, if the port cannot be bound.
+    public void requireFreePort() {
+        String host = settings.get(RaftSettings.HOST);
+        int port = settings.get(RaftSettings.PORT);
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(host, port));
+        } catch (IOException e) {
+            throw new ConcordException.OpenFailed(
+                    "cannot listen for other members on "
+                            + host
+                            + ":"
+                            + port
+                            + " ("
+                            + e.getMessage()
+                            + "): choose another raft.host or raft.port, or stop the process"
+                            + " that uses the port",
+                    e);
+        }
+    }
+
+    /// The TLS configuration between members, or null for plaintext.
+    public @Nullable GrpcTlsConfig tls(Surroundings surroundings) {
+        return MemberFiles.of(
+                        settings.get(RaftSettings.TLS_CERT),
+                        settings.get(RaftSettings.TLS_KEY),
+                        settings.get(RaftSettings.TLS_CA))
+                .map(files -> MutualTls.open(files, surroundings).forGrpc())
+                .orElse(null);
+    }
+}

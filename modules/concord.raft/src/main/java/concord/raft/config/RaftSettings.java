@@ -1,0 +1,194 @@
+package concord.raft.config;
+
+import concord.core.Setting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The engine's own settings.
+public final class RaftSettings {
+
+    /// The source of the other members' addresses.
+    enum DiscoveryKind {
+        /// `cluster.members` names them all.
+        STATIC,
+        /// All addresses of a DNS name.
+        DNS,
+        /// Members announce themselves by multicast.
+        MULTICAST
+    }
+
+    /// `snapshot.log-bytes`: the log size that triggers a snapshot.
+    public static final Setting<Long> SNAPSHOT_LOG_BYTES =
+            Setting.size(
+                    "snapshot.log-bytes",
+                    256L << 20,
+                    1L << 20,
+                    1L << 40,
+                    "Bytes of log after which a snapshot is written and the log is"
+                            + " compacted.");
+
+    /// `limits.disk-reserve`: the disk space kept free.
+    public static final Setting<Long> DISK_RESERVE =
+            Setting.size(
+                    "limits.disk-reserve",
+                    64L << 20,
+                    1L << 20,
+                    1L << 40,
+                    "Writes are rejected while the disk of data.dir has less free"
+                            + " space than this.");
+
+    /// `cluster.members`: the members that form the cluster.
+    static final Setting<String> MEMBERS =
+            text(
+                    "cluster.members",
+                    "[^@\\s,]+@[^@\\s,]+:\\d{1,5}((\\s*,\\s*|\\s+)[^@\\s,]+@[^@\\s,]+:\\d{1,5})*\\s*,?",
+                    "members as node id @ Raft address, such as"
+                            + " n1@10.0.0.1:7000,n2@10.0.0.2:7000; empty for a standalone"
+                            + " member that opens no port",
+                    "The members of the cluster, including this one.");
+
+    /// `cluster.discovery`: the source of the other members' addresses.
+    static final Setting<DiscoveryKind> DISCOVERY =
+            Setting.choice(
+                    "cluster.discovery",
+                    DiscoveryKind.STATIC,
+                    "How a member finds the others: from cluster.members, from the"
+                            + " addresses of a DNS name, or by signed multicast (needs"
+                            + " concord-multicast).");
+
+    /// `cluster.dns-name`: the name that resolves to the members' addresses.
+    static final Setting<String> DNS_NAME =
+            text(
+                    "cluster.dns-name",
+                    "[A-Za-z0-9._-]+(:\\d{1,5})?",
+                    "a name, with or without a port: concord.default.svc:7000",
+                    "With cluster.discovery dns: a name that resolves to the"
+                            + " addresses of all members. The port defaults to raft.port.");
+
+    /// `cluster.multicast-group`: where members announce themselves.
+    static final Setting<String> MULTICAST_GROUP =
+            Setting.text(
+                    "cluster.multicast-group",
+                    "239.255.70.7:7007",
+                    Pattern.compile("\\S+:\\d{1,5}"),
+                    "a multicast address and a port",
+                    "With cluster.discovery multicast: the group in which members"
+                            + " announce themselves.");
+
+    /// `cluster.secret`: the shared secret that signs multicast announcements.
+    static final Setting<String> SECRET =
+            text(
+                    "cluster.secret",
+                    "\\S{16,256}",
+                    "16 to 256 characters without whitespace",
+                    "With cluster.discovery multicast: the secret that signs"
+                            + " announcements; the same on all members.");
+
+    /// `cluster.bootstrap-expect`: how many members form the cluster.
+    static final Setting<Integer> BOOTSTRAP_EXPECT =
+            Setting.number(
+                    "cluster.bootstrap-expect",
+                    0,
+                    0,
+                    7,
+                    "Number of members required to form a new cluster; 0 means all of"
+                            + " cluster.members. An existing cluster is never formed again.");
+
+    /// `cluster.check-interval`: how often members compare their states.
+    public static final Setting<Duration> CHECK_INTERVAL =
+            Setting.duration(
+                    "cluster.check-interval",
+                    Duration.ofMinutes(10),
+                    Duration.ZERO,
+                    Duration.ofDays(30),
+                    "How often the members compare hashes of their state at the same"
+                            + " log index; 0s disables the check.");
+
+    /// `raft.host`: the listen address for other members.
+    public static final Setting<String> HOST =
+            Setting.text(
+                    "raft.host",
+                    "127.0.0.1",
+                    Pattern.compile("\\S+"),
+                    "a host name or IP address of this machine; 0.0.0.0 for all" + " interfaces",
+                    "The address on which the member listens for the other members.");
+
+    /// `raft.port`: the listen port for other members.
+    public static final Setting<Integer> PORT =
+            Setting.number(
+                    "raft.port",
+                    7000,
+                    1,
+                    65_535,
+                    "The port on which the member listens for the other members.");
+
+    /// `raft.advertise`: the address at which the others reach this member.
+    public static final Setting<String> ADVERTISE =
+            text(
+                    "raft.advertise",
+                    "\\S+:\\d{1,5}",
+                    "host:port",
+                    "The address at which the other members reach this one. Defaults"
+                            + " to its entry in cluster.members, or else raft.host and"
+                            + " raft.port.");
+
+    /// `raft.election-timeout`: the time without a leader's message before an election.
+    public static final Setting<Duration> ELECTION_TIMEOUT =
+            Setting.duration(
+                    "raft.election-timeout",
+                    Duration.ofMillis(450),
+                    Duration.ofMillis(50),
+                    Duration.ofSeconds(30),
+                    "Minimum time without contact with the leader before an election"
+                            + " starts; a new leader is usually elected within twice this time."
+                            + " Raise it between distant sites.");
+
+    /// `raft.tls.cert`: the member's certificate chain.
+    static final Setting<Path> TLS_CERT = file("raft.tls.cert", "The certificate of this member");
+
+    /// `raft.tls.key`: its private key.
+    static final Setting<Path> TLS_KEY = file("raft.tls.key", "The private key of raft.tls.cert");
+
+    /// `raft.tls.ca`: the authority that signs the members' certificates.
+    static final Setting<Path> TLS_CA =
+            file("raft.tls.ca", "The only certificate authority that members trust");
+
+    public static final List<Setting<?>> ALL =
+            List.of(
+                    SNAPSHOT_LOG_BYTES,
+                    DISK_RESERVE,
+                    MEMBERS,
+                    DISCOVERY,
+                    DNS_NAME,
+                    MULTICAST_GROUP,
+                    SECRET,
+                    BOOTSTRAP_EXPECT,
+                    CHECK_INTERVAL,
+                    HOST,
+                    PORT,
+                    ADVERTISE,
+                    ELECTION_TIMEOUT,
+                    TLS_CERT,
+                    TLS_KEY,
+                    TLS_CA);
+
+    private RaftSettings() {}
+
+    /// An optional text setting.
+    private static Setting<String> text(
+            String name, String pattern, String allowed, String description) {
+        return Setting.text(
+                name, "", Pattern.compile("(?:" + pattern + ")?"), allowed, description);
+    }
+
+    /// An optional file setting; an empty path means unset.
+    private static Setting<Path> file(String name, String what) {
+        return Setting.optionalPath(
+                name,
+                what
+                        + ", in PEM format. When all three raft.tls.* are set, members use"
+                        + " mutual TLS.");
+    }
+}

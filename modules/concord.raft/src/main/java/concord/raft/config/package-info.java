@@ -1,0 +1,2 @@
+/// The engine's settings and their validation.
+package concord.raft.config;

@@ -1,0 +1,2 @@
+/// Sources of member addresses: a static list, DNS, and a service interface for multicast.
+package concord.raft.discovery;

@@ -1,0 +1,295 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.raft.form.ClusterId;
+import concord.raft.form.Formation;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A member's data directory, locked by one process at a time.
+///
+/// | file | content |
+/// |---|---|
+/// | `lock` | locked while a process has the directory open; holds its process id |
+/// | `format` | see [FormatFile] |
+/// | `cluster` | the id of the member's cluster |
+/// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
+/// | `raft/` | Ratis' log, metadata and snapshots |
+/// | `repaired/` | copies of log segments from before their torn tail was truncated |
+/// | `recovering/`, `replaced/` | see [GroupReplacement] |
+public final class DataDirectory implements AutoCloseable, Formation.Disk {
+
+    /// The version of the directory layout.
+    public static final String FORMAT = "1";
+
+    /// The key in the `format` file that names the cluster whose Raft group has files here.
+    /// Releases that do not know the key preserve it.
+    private static final String GROUP_NOTE = "group";
+
+    /// The name Ratis gives a group's directory.
+    private static final Pattern GROUP =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private final Path root;
+    private final FileChannel lockFile;
+
+    private DataDirectory(Path root, FileChannel lockFile) {
+        this.root = root;
+        this.lockFile = lockFile;
+    }
+
+    /// Opens a directory, creating it if it is missing.
+    ///
+    /// @throws ConcordException.OpenFailed if it is locked by another process, is not writable, or
+    ///   belongs to another member or a newer version
+    public static DataDirectory open(Path path, String node, String cluster) {
+        Path root = path.toAbsolutePath().normalize();
+        @Nullable FileChannel lockFile = null;
+        try {
+            makeDirectory(root);
+            lockFile = lock(root);
+            new FormatFile(root).require(FORMAT, node, cluster);
+            DataDirectory directory = new DataDirectory(root, lockFile);
+            new GroupReplacement(directory).settle();
+            return directory;
+        } catch (IOException e) {
+            closeQuietly(lockFile);
+            throw new ConcordException.OpenFailed(
+                    "data.dir " + root + " cannot be used: " + reason(e), e);
+        } catch (ConcordException e) {
+            closeQuietly(lockFile);
+            throw e;
+        }
+    }
+
+    /// Whether a member has used a directory.
+    public static boolean isUsed(Path path) {
+        return Files.exists(path.resolve("format"));
+    }
+
+    private static void makeDirectory(Path root) throws IOException {
+        for (Path path = root; path != null; path = path.getParent()) {
+            if (Files.exists(path) && !Files.isDirectory(path)) {
+                throw new ConcordException.OpenFailed(
+                        "data.dir "
+                                + root
+                                + " cannot be used: "
+                                + path
+                                + " is a file, not a directory; choose another data.dir");
+            }
+        }
+        Files.createDirectories(root);
+    }
+
+    public Path root() {
+        return root;
+    }
+
+    /// The cluster that the member belongs to, if it belongs to one.
+    public Optional<ClusterId> cluster() throws IOException {
+        Path path = root.resolve("cluster");
+        if (Files.exists(path)) {
+            return Optional.of(ClusterId.parse(Files.readString(path).strip()));
+        }
+        // A directory without this file has a single Raft group, named after its cluster.
+        List<ClusterId> groups = groups();
+        if (groups.size() > 1) {
+            throw new ConcordException.OpenFailed(
+                    "data.dir "
+                            + root
+                            + " has logs of several clusters and no record of which one it"
+                            + " belongs to ("
+                            + groups
+                            + "): restore the file 'cluster' from a backup of the directory");
+        }
+        return groups.stream().findFirst();
+    }
+
+    private List<ClusterId> groups() throws IOException {
+        if (!Files.isDirectory(raft())) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(raft())) {
+            return files.filter(Files::isDirectory)
+                    .map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> GROUP.matcher(name).matches())
+                    .map(ClusterId::parse)
+                    .toList();
+        }
+    }
+
+    /// Durably records the cluster that the member belongs to.
+    public void join(ClusterId cluster) throws IOException {
+        writeDurably(root.resolve("cluster"), cluster + "\n");
+    }
+
+    @Override
+    public Optional<String> formation() throws IOException {
+        Path path = root.resolve("formation");
+        return Files.exists(path) ? Optional.of(Files.readString(path)) : Optional.empty();
+    }
+
+    @Override
+    public void keepFormation(String text) throws IOException {
+        writeDurably(root.resolve("formation"), text);
+    }
+
+    @Override
+    public void dropFormation() throws IOException {
+        Files.deleteIfExists(root.resolve("formation"));
+        force(root);
+    }
+
+    /// Returns the settings for stored and replicated data. The value limit is raised to the
+    /// largest this directory has ever had, since the log may hold such values, and at least to the
+    /// default, which other members may use.
+    public Settings withStoredLimits(Settings settings) throws IOException {
+        FormatFile format = new FormatFile(root);
+        String name = Settings.VALUE_MAX_BYTES.name();
+        long now = settings.get(Settings.VALUE_MAX_BYTES);
+        long largest = Long.parseLong(format.get(name).orElse("0"));
+        if (now > largest) {
+            format.put(name, Long.toString(now));
+        }
+        long usual = Settings.VALUE_MAX_BYTES.defaultValue();
+        return settings.toBuilder()
+                .set(Settings.VALUE_MAX_BYTES, Math.max(usual, Math.max(now, largest)))
+                .build();
+    }
+
+    /// Whether the files of this cluster's Raft group were recorded as durably created.
+    boolean hasHad(ClusterId group) throws IOException {
+        return new FormatFile(root).get(GROUP_NOTE).filter(group.toString()::equals).isPresent();
+    }
+
+    /// Durably records that the group's files exist.
+    void noteGroup(ClusterId group) throws IOException {
+        if (!hasHad(group)) {
+            new FormatFile(root).put(GROUP_NOTE, group.toString());
+        }
+    }
+
+    public Path raft() {
+        return root.resolve("raft");
+    }
+
+    /// The directory of a cluster's Raft group.
+    public Path group(ClusterId cluster) {
+        return raft().resolve(cluster.toString());
+    }
+
+    /// The directory of a cluster's log segments.
+    public Path segments(ClusterId cluster) {
+        return group(cluster).resolve("current");
+    }
+
+    public Path repaired() {
+        return root.resolve("repaired");
+    }
+
+    private static FileChannel lock(Path root) throws IOException {
+        Path path = root.resolve("lock");
+        FileChannel channel =
+                FileChannel.open(
+                        path,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE);
+        try {
+            @Nullable FileLock lock = tryLock(channel);
+            if (lock == null) {
+                String holder = Files.readString(path).strip();
+                throw new ConcordException.OpenFailed(
+                        "data.dir "
+                                + root
+                                + " is in use by another member"
+                                + (holder.isEmpty() ? "" : " (process " + holder + ")")
+                                + ": stop that one, or give this one its own data.dir");
+            }
+            channel.truncate(0);
+            byte[] pid =
+                    Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
+            channel.write(ByteBuffer.wrap(pid), 0);
+            return channel;
+        } catch (IOException | ConcordException e) {
+            closeQuietly(channel);
+            throw e;
+        }
+    }
+
+    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (OverlappingFileLockException e) {
+            return null; // held by this process
+        }
+    }
+
+    /// Replaces a file atomically and durably.
+    static void writeDurably(Path path, CharSequence text) throws IOException {
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        Files.writeString(temporary, text);
+        force(temporary);
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+        force(path.resolveSibling("."));
+    }
+
+    /// Fsyncs a file's content or a directory's entries.
+    public static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    private static String reason(IOException e) {
+        return switch (e) {
+            case AccessDeniedException denied ->
+                    "no permission to write " + denied.getFile() + "; change its owner or mode";
+            case FileSystemException other ->
+                    other.getReason() == null ? other.toString() : other.getReason();
+            default -> String.valueOf(e.getMessage());
+        };
+    }
+
+    private static void closeQuietly(@Nullable FileChannel channel) {
+        if (channel != null) {
+            try {
+                channel.close();
+            } catch (IOException e) {
+                System.getLogger("concord")
+                        .log(System.Logger.Level.DEBUG, "cannot close the lock file", e);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        closeQuietly(lockFile);
+    }
+
+    /// A directory and all its descendants, parents first.
+    public static List<Path> tree(Path root) throws IOException {
+        if (!Files.exists(root)) {
+            return List.of();
+        }
+        try (Stream<Path> paths = Files.walk(root)) {
+            return paths.toList();
+        }
+    }
+}

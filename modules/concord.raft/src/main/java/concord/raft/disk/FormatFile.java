@@ -1,0 +1,95 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The `format` file of a data directory. Its `name=value` lines hold the layout version, the
+/// member and cluster names, the largest `limits.value-max-bytes` ever used, and the cluster whose
+/// Raft group has files here. Unknown names are preserved.
+final class FormatFile {
+
+    private final Path root;
+    private final Path path;
+
+    /// @param root the data directory
+    FormatFile(Path root) {
+        this.root = root;
+        this.path = root.resolve("format");
+    }
+
+    /// Validates the file, or creates it if it is missing.
+    ///
+    /// @throws ConcordException.OpenFailed if the directory belongs to another member or has a
+    ///   newer format
+    void require(String format, String node, String cluster) throws IOException {
+        Map<String, String> ours =
+                Map.of("format", format, "node.id", node, "cluster.name", cluster);
+        if (!Files.exists(path)) {
+            write(ours);
+            return;
+        }
+        Map<String, String> theirs = read();
+        String written = theirs.getOrDefault("format", "");
+        if (!written.equals(format)) {
+            throw new ConcordException.OpenFailed(
+                    "data.dir "
+                            + root
+                            + " has format '"
+                            + written
+                            + "'; this version of Concord reads "
+                            + format
+                            + ": run the version that wrote it, or a newer one");
+        }
+        for (String name : new String[] {"node.id", "cluster.name"}) {
+            String theirsValue = theirs.getOrDefault(name, "");
+            if (!theirsValue.equals(ours.get(name))) {
+                throw new ConcordException.OpenFailed(
+                        "data.dir "
+                                + root
+                                + " belongs to "
+                                + name
+                                + " '"
+                                + theirsValue
+                                + "', but "
+                                + name
+                                + " is '"
+                                + ours.get(name)
+                                + "': set it back, or use another data.dir");
+            }
+        }
+    }
+
+    Optional<String> get(String name) throws IOException {
+        return Optional.ofNullable(read().get(name));
+    }
+
+    /// Sets one value, durably, and keeps the others.
+    void put(String name, String value) throws IOException {
+        Map<String, String> values = read();
+        values.put(name, value);
+        write(values);
+    }
+
+    private Map<String, String> read() throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        for (String line : Files.readAllLines(path)) {
+            int equals = line.indexOf('=');
+            if (equals > 0) {
+                values.put(line.substring(0, equals), line.substring(equals + 1));
+            }
+        }
+        return values;
+    }
+
+    private void write(Map<String, String> values) throws IOException {
+        StringBuilder text = new StringBuilder();
+        new TreeMap<>(values)
+                .forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
+        DataDirectory.writeDurably(path, text);
+    }
+}

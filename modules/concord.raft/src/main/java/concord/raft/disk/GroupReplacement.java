@@ -1,0 +1,95 @@
+package concord.raft.disk;
+
+import concord.raft.form.ClusterId;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/// Atomically replaces the Raft group of a data directory.
+///
+/// | directory | content |
+/// |---|---|
+/// | `recovering/ID` | the new group, until it is installed |
+/// | `replaced/ID` | a replaced group, kept for inspection |
+///
+/// The new group is made durable in `recovering`. Writing its id to the `cluster` file is the
+/// commit point. Only directory moves remain, and [#settle] repeats them after a crash: before the
+/// commit point nothing has changed, after it the old group leaves `raft`. Ratis starts every group
+/// that it finds there, so the two are never there together.
+public final class GroupReplacement {
+
+    private final DataDirectory directory;
+    private final Path staging;
+
+    public GroupReplacement(DataDirectory directory) {
+        this.directory = directory;
+        this.staging = directory.root().resolve("recovering");
+    }
+
+    /// The staging directory of the new group.
+    public Path staged(ClusterId id) {
+        return staging.resolve(id.toString());
+    }
+
+    /// The directory of a group after it was replaced.
+    Path replaced(ClusterId id) {
+        return directory.root().resolve("replaced").resolve(id.toString());
+    }
+
+    /// Installs the staged group.
+    public void commit(ClusterId id) throws IOException {
+        forceTree(staging);
+        DataDirectory.force(directory.root());
+        directory.join(id);
+        settle();
+    }
+
+    /// Completes or rolls back a replacement that a crash interrupted.
+    void settle() throws IOException {
+        if (!Files.isDirectory(staging)) {
+            return;
+        }
+        Optional<ClusterId> decided =
+                directory.cluster().filter(id -> Files.isDirectory(staged(id)));
+        if (decided.isPresent()) {
+            moveOld();
+            move(staged(decided.get()), directory.group(decided.get()));
+            directory.dropFormation();
+        }
+        discard();
+    }
+
+    private void moveOld() throws IOException {
+        try (DirectoryStream<Path> groups =
+                Files.newDirectoryStream(directory.raft(), Files::isDirectory)) {
+            for (Path group : groups) {
+                move(group, directory.root().resolve("replaced").resolve(group.getFileName()));
+            }
+        }
+    }
+
+    private void move(Path from, Path to) throws IOException {
+        Files.createDirectories(to.resolveSibling("."));
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        DataDirectory.force(to.resolveSibling("."));
+        DataDirectory.force(from.resolveSibling("."));
+        DataDirectory.force(directory.root());
+    }
+
+    /// Deletes a staged group that was never installed.
+    public void discard() throws IOException {
+        for (Path path : DataDirectory.tree(staging).reversed()) {
+            Files.delete(path);
+        }
+        DataDirectory.force(directory.root());
+    }
+
+    private static void forceTree(Path root) throws IOException {
+        for (Path path : DataDirectory.tree(root)) {
+            DataDirectory.force(path);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package concord.raft.disk;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+
+/// The files of snapshots received from other members.
+///
+/// | directory in the group | content |
+/// |---|---|
+/// | `tmp/` | incoming snapshots, one directory per transfer |
+/// | `sm` | the current snapshots |
+/// | `sm.tmp` plus a time | the previous snapshots: moved aside, then deleted once the received one is in `sm` |
+///
+/// @param group the directory of the group
+public record ReceivedSnapshots(Path group) {
+
+    private static final String SNAPSHOTS = RaftStorageDirectory.STATE_MACHINE_DIR_NAME;
+
+    private Path transfers() {
+        return group.resolve(RaftStorageDirectory.TMP_DIR_NAME);
+    }
+
+    /// Fsyncs the received files, which Ratis does not, before they replace the local state.
+    ///
+    /// @return all received paths, parents first, including those of interrupted transfers
+    public List<Path> force() throws IOException {
+        List<Path> all = DataDirectory.tree(transfers());
+        for (Path each : all) {
+            DataDirectory.force(each);
+        }
+        return all;
+    }
+
+    /// Whether any part of a snapshot was received but not installed.
+    boolean hasAny() throws IOException {
+        return DataDirectory.tree(transfers()).size() > 1;
+    }
+
+    /// Deletes those of the received paths that still exist. An interrupted transfer restarts in a
+    /// new directory.
+    public void delete(List<Path> received) throws IOException {
+        for (Path each : received.reversed()) {
+            if (!each.equals(transfers())) {
+                Files.deleteIfExists(each);
+            }
+        }
+    }
+
+    public void deleteAll() throws IOException {
+        delete(DataDirectory.tree(transfers()));
+    }
+
+    /// Restores snapshots that were moved aside but never replaced. A crash or failure can occur
+    /// between those two steps, and Ratis does not check. The log still matches them, because it is
+    /// purged only after the second step.
+    public void settle() throws IOException {
+        Path snapshots = group.resolve(SNAPSHOTS);
+        for (Path aside : aside().reversed()) {
+            if (StoredMembership.hasAny(snapshots, SimpleStateMachineStorage.SNAPSHOT_REGEX)) {
+                deleteTree(aside);
+            } else {
+                deleteTree(snapshots);
+                Files.move(aside, snapshots, StandardCopyOption.ATOMIC_MOVE);
+            }
+            DataDirectory.force(group);
+        }
+    }
+
+    private List<Path> aside() throws IOException {
+        if (!Files.isDirectory(group)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(group)) {
+            return files.filter(it -> it.getFileName().toString().startsWith(SNAPSHOTS + ".tmp"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static void deleteTree(Path root) throws IOException {
+        for (Path path : DataDirectory.tree(root).reversed()) {
+            Files.delete(path);
+        }
+    }
+}

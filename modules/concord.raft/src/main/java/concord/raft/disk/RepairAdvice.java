@@ -1,0 +1,16 @@
+package concord.raft.disk;
+
+/// Instructions for rebuilding a member with lost or damaged data, for use in error messages.
+///
+/// A cluster member must not simply restart under its old name with an empty directory or an older
+/// copy: the others rely on the entries that it has acknowledged.
+public final class RepairAdvice {
+
+    public static final String REBUILD =
+            "In a cluster, remove this member (concord cluster remove), empty its"
+                    + " data.dir, start it and add it again (concord cluster add): it receives"
+                    + " all data from the others. For a standalone member, start with an empty"
+                    + " data.dir and restore a backup (concord backup restore)";
+
+    private RepairAdvice() {}
+}

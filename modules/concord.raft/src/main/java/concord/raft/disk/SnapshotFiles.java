@@ -1,0 +1,189 @@
+package concord.raft.disk;
+
+import concord.core.spi.Image;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+
+/// The snapshot files of a group. Each has an MD5 file, with which a receiving member verifies it.
+///
+/// Ratis treats a partly unreadable directory as having no snapshots, and its cleanup deletes the
+/// checksum of a snapshot in progress. So listing and cleanup are done here, and read failures are
+/// errors.
+final class SnapshotFiles extends SimpleStateMachineStorage {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final String TEMPORARY = ".tmp";
+
+    private volatile Path directory = Path.of("");
+    private volatile @Nullable SingleFileSnapshotInfo latest;
+
+    /// A snapshot file.
+    ///
+    /// @param at its log position
+    record Found(Path path, TermIndex at) {}
+
+    /// Opens a group's snapshot directory and deletes unfinished files.
+    @Override
+    public void init(RaftStorage storage) throws IOException {
+        super.init(storage);
+        directory = storage.getStorageDir().getStateMachineDir().toPath();
+        Files.createDirectories(directory);
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                if (file.toString().endsWith(TEMPORARY) || isOrphanedChecksum(file)) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private static boolean isOrphanedChecksum(Path file) {
+        Matcher name = SNAPSHOT_MD5_REGEX.matcher(file.getFileName().toString());
+        return name.matches()
+                && !Files.exists(
+                        file.resolveSibling(
+                                getSnapshotFileName(
+                                        Long.parseLong(name.group(1)),
+                                        Long.parseLong(name.group(2)))));
+    }
+
+    /// All snapshots, newest first.
+    List<Found> all() throws IOException {
+        return in(directory);
+    }
+
+    /// The snapshots in a directory, the newest first.
+    static List<Found> in(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.flatMap(SnapshotFiles::read)
+                    .sorted(Comparator.comparing(Found::at).reversed())
+                    .toList();
+        }
+    }
+
+    private static Stream<Found> read(Path path) {
+        Matcher name = SNAPSHOT_REGEX.matcher(path.getFileName().toString());
+        return name.matches()
+                ? Stream.of(
+                        new Found(
+                                path,
+                                TermIndex.valueOf(
+                                        Long.parseLong(name.group(1)),
+                                        Long.parseLong(name.group(2)))))
+                : Stream.empty();
+    }
+
+    /// Registers a complete, durable snapshot with Ratis.
+    void tell(Found snapshot, MD5Hash sum) {
+        updateLatestSnapshot(
+                new SingleFileSnapshotInfo(
+                        new FileInfo(snapshot.path, sum),
+                        snapshot.at.getTerm(),
+                        snapshot.at.getIndex()));
+    }
+
+    /// Cached, because while there is no snapshot Ratis' implementation lists the directory on
+    /// every call, that is, for every message between members.
+    @Override
+    public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
+        return latest;
+    }
+
+    @Override
+    public synchronized @Nullable SingleFileSnapshotInfo updateLatestSnapshot(
+            @Nullable SingleFileSnapshotInfo info) {
+        latest = info == null ? latest : super.updateLatestSnapshot(info);
+        return latest;
+    }
+
+    /// Deletes all but the newest `kept` snapshots.
+    void deleteOld(int kept) throws IOException {
+        for (Found old : all().stream().skip(kept).toList()) {
+            Files.deleteIfExists(old.path);
+            Files.deleteIfExists(MD5FileUtil.getDigestFileForFile(old.path.toFile()).toPath());
+        }
+    }
+
+    @Override
+    public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
+        // see deleteOld
+    }
+
+    /// Durably writes an image and its checksum file. Leaves no snapshot if it throws.
+    ///
+    /// @param around wraps the output stream
+    static MD5Hash write(Image image, Path file, UnaryOperator<OutputStream> around)
+            throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY);
+        try {
+            MessageDigest md5 = MD5FileUtil.newMD5();
+            try (OutputStream out =
+                    new DigestOutputStream(around.apply(Files.newOutputStream(temporary)), md5)) {
+                image.writeTo(out);
+            }
+            MD5Hash sum = MD5Hash.newInstance(md5.digest());
+            DataDirectory.force(temporary);
+            MD5FileUtil.saveMD5File(file.toFile(), sum);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DataDirectory.force(file.resolveSibling("."));
+            return sum;
+        } catch (IOException | RuntimeException e) {
+            deleteQuietly(temporary);
+            throw e;
+        }
+    }
+
+    /// Rewrites a missing or wrong checksum of an intact snapshot. The snapshot is valid without
+    /// it, so a failure such as a full disk is only logged.
+    static void keepSum(Path snapshot, MD5Hash sum) {
+        try {
+            if (!sum.equals(readSum(snapshot))) {
+                LOG.log(System.Logger.Level.INFO, "Rewriting the checksum of {0}.", snapshot);
+                MD5FileUtil.saveMD5File(snapshot.toFile(), sum);
+            }
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the checksum of " + snapshot + " cannot be rewritten",
+                    e);
+        }
+    }
+
+    private static @Nullable MD5Hash readSum(Path snapshot) {
+        try {
+            return MD5FileUtil.readStoredMd5ForFile(snapshot.toFile());
+        } catch (IOException e) {
+            return null; // treated as missing
+        }
+    }
+
+    private static void deleteQuietly(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot delete " + file, e);
+        }
+    }
+}

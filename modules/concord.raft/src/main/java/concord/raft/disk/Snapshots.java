@@ -1,0 +1,307 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import concord.core.spi.Event;
+import concord.core.spi.Image;
+import concord.core.spi.Machine;
+import concord.core.spi.Observer;
+import concord.core.spi.Position;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+
+/// Writes durable snapshots and loads the latest one.
+///
+/// When enough log has accumulated, the state is captured between entries in constant time and
+/// written on a dedicated thread. A durable snapshot replaces older ones and the log that it
+/// covers.
+public final class Snapshots {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+
+    /// One may be in transfer to a follower while the next two are written.
+    private static final int KEPT = 3;
+
+    private final Machine machine;
+    private final Observer observer;
+    private final long triggerBytes;
+    private final long keepBytes;
+    private final DiskSpace space;
+    private final Runnable onDurable;
+    private final SnapshotFiles files = new SnapshotFiles();
+    private final ExecutorService writer =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().daemon().name("concord-snapshot").factory());
+
+    private volatile Path log = Path.of("");
+    private volatile long logBytes;
+    private volatile long lastBytes;
+    private volatile long lastNanos;
+    private volatile boolean writing;
+    private volatile boolean cancelled;
+    private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
+
+    /// @param triggerBytes the log size that triggers a snapshot
+    /// @param keepBytes the minimum amount of log retained for lagging followers; 0 if standalone
+    /// @param onDurable called when a snapshot is durable
+    public Snapshots(
+            Machine machine,
+            Observer observer,
+            long triggerBytes,
+            long keepBytes,
+            DiskSpace space,
+            Runnable onDurable) {
+        this.machine = machine;
+        this.observer = observer;
+        this.triggerBytes = triggerBytes;
+        this.keepBytes = keepBytes;
+        this.space = space;
+        this.onDurable = onDurable;
+    }
+
+    public SimpleStateMachineStorage storage() {
+        return files;
+    }
+
+    /// Sets the storage to write to.
+    public void init(RaftStorage raftStorage) throws IOException {
+        files.init(raftStorage);
+        log = raftStorage.getStorageDir().getCurrentDir().toPath();
+    }
+
+    /// A loaded snapshot.
+    ///
+    /// @param at its log position
+    /// @param logTimeMillis the log time at that position
+    public record Loaded(TermIndex at, long logTimeMillis) {}
+
+    /// Restores the machine from the latest snapshot.
+    ///
+    /// @return the snapshot, or null if there is none
+    /// @throws ConcordException.OpenFailed if it is damaged or unreadable
+    public @Nullable Loaded load() {
+        try {
+            List<SnapshotFiles.Found> all = files.all();
+            return all.isEmpty() ? null : load(all.getFirst());
+        } catch (IOException | UncheckedIOException e) {
+            throw new ConcordException.OpenFailed(
+                    "the snapshots of this member cannot be read ("
+                            + e
+                            + "). Nothing was changed. Check the disk and the file permissions",
+                    e);
+        }
+    }
+
+    private Loaded load(SnapshotFiles.Found snapshot) throws IOException {
+        MessageDigest md5 = MD5FileUtil.newMD5();
+        Position position;
+        try (InputStream in = SnapshotInputStream.open(snapshot.path(), md5)) {
+            position = machine.restore(in);
+            in.transferTo(OutputStream.nullOutputStream());
+        } catch (ConcordException.Damaged e) {
+            throw new ConcordException.OpenFailed(
+                    "the snapshot "
+                            + snapshot.path()
+                            + " is damaged: "
+                            + e.getMessage()
+                            + ". Nothing was changed. Check the disk. "
+                            + RepairAdvice.REBUILD,
+                    e);
+        }
+        MD5Hash sum = MD5Hash.newInstance(md5.digest());
+        SnapshotFiles.keepSum(snapshot.path(), sum);
+        durable(snapshot, sum);
+        return new Loaded(snapshot.at(), position.logTimeMillis());
+    }
+
+    /// Records a durable snapshot, unless a newer one arrived from the leader while it was written.
+    private synchronized void durable(SnapshotFiles.Found snapshot, MD5Hash sum)
+            throws IOException {
+        if (snapshot.at().getIndex() > durableIndex) {
+            files.tell(snapshot, sum);
+            lastBytes = Files.size(snapshot.path());
+            durableIndex = snapshot.at().getIndex();
+        }
+    }
+
+    /// Whether there is a snapshot that was not loaded yet.
+    public boolean hasUnloadedSnapshot() throws IOException {
+        List<SnapshotFiles.Found> all = files.all();
+        return !all.isEmpty() && all.getFirst().at().getIndex() > durableIndex;
+    }
+
+    /// Checks that the log continues from the snapshot, and purges it before Ratis opens it and
+    /// needs space for a new segment.
+    public void joinLog() throws IOException {
+        Segments segments = Segments.in(log);
+        segments.requireFrom(durableIndex);
+        segments.delete(segments.purgeIndex(durableIndex, keepBytes()));
+    }
+
+    /// Deletes old snapshots.
+    ///
+    /// @return the index up to which the log can be purged, or -1
+    public long cleanUp() throws IOException {
+        if (durableIndex < 0) {
+            return -1;
+        }
+        files.deleteOld(space.isShort() ? 1 : KEPT);
+        return Segments.in(log).purgeIndex(durableIndex, keepBytes());
+    }
+
+    /// The amount of log to retain: everything after the snapshot, and at least the snapshot's size
+    /// before it. That much log can accumulate while a follower receives a snapshot, and purging it
+    /// would force the follower to fetch the next one.
+    private long keepBytes() throws IOException {
+        return keepBytes == 0 || space.isShort() ? 0 : logBytes + Math.max(keepBytes, lastBytes);
+    }
+
+    /// The index of the last snapshot that is durable, or Ratis' invalid index.
+    public long durableIndex() {
+        return durableIndex;
+    }
+
+    /// The size of the log since the last snapshot.
+    long logBytes() {
+        return logBytes;
+    }
+
+    /// The size of the last snapshot.
+    long lastBytes() {
+        return lastBytes;
+    }
+
+    boolean isWriting() {
+        return writing;
+    }
+
+    /// The time it took to write the last snapshot.
+    long lastNanos() {
+        return lastNanos;
+    }
+
+    /// Counts an applied entry and takes a snapshot at the threshold. Called on the apply thread.
+    public void applied(TermIndex at, int bytes) {
+        long gathered = logBytes + bytes; // only this thread adds
+        logBytes = gathered;
+        if (gathered >= triggerBytes) {
+            make(at);
+        }
+    }
+
+    /// Captures the state, unless the previous snapshot is still being written. No entry may be
+    /// applied concurrently.
+    public void make(TermIndex at) {
+        if (!writing && !writer.isShutdown()) {
+            logBytes = 0;
+            writing = true;
+            Image image = machine.capture();
+            writer.execute(() -> write(image, at));
+        }
+    }
+
+    /// Writes a final snapshot if `minLogBytes` of log have accumulated and there is space,
+    /// cancelling it after `limit`. Call only after applying has stopped.
+    public void finish(@Nullable TermIndex at, long minLogBytes, Duration limit) {
+        if (at != null && logBytes >= minLogBytes && hasRoom()) {
+            make(at);
+        }
+        writer.shutdown();
+        try {
+            if (!writer.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                cancelled = true;
+                writer.awaitTermination(1, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            cancelled = true;
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean hasRoom() {
+        try {
+            return space.has(Math.max(logBytes, lastBytes));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void write(Image image, TermIndex at) {
+        long start = System.nanoTime();
+        Path file = files.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
+        try (image) {
+            MD5Hash sum = SnapshotFiles.write(image, file, Guarded::new);
+            durable(new SnapshotFiles.Found(file, at), sum);
+            observer.on(
+                    new Event.SnapshotWritten(
+                            file,
+                            at.getIndex(),
+                            Files.size(file),
+                            Duration.ofNanos(System.nanoTime() - start)));
+            onDurable.run();
+        } catch (IOException | RuntimeException e) {
+            if (cancelled) {
+                LOG.log(System.Logger.Level.DEBUG, "the final snapshot was cancelled", e);
+            } else {
+                observer.on(new Event.SnapshotFailed(at.getIndex(), e));
+            }
+        } finally {
+            lastNanos = System.nanoTime() - start;
+            writing = false;
+        }
+    }
+
+    /// Aborts a snapshot write when shutdown times out or disk space runs out.
+    private final class Guarded extends OutputStream {
+        private static final int LOOK_EVERY_BYTES = 1 << 20;
+
+        private final OutputStream target;
+        private long unseen;
+
+        Guarded(OutputStream target) {
+            this.target = target;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            target.write(b);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (cancelled) {
+                throw new InterruptedIOException("the member is stopping; all data is in the log");
+            }
+            unseen += length;
+            if (unseen >= LOOK_EVERY_BYTES) {
+                unseen = 0;
+                if (space.isUsedUp()) {
+                    throw new IOException("not enough free space on the disk of data.dir");
+                }
+            }
+            target.write(bytes, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            target.close();
+        }
+    }
+}

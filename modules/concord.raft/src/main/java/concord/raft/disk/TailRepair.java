@@ -1,0 +1,107 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.raft.disk.SegmentScan.Finding;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/// Repairs the log after a crash, before Ratis reads it.
+///
+/// Only a torn write is truncated; Ratis itself can only reject such a log or ignore all
+/// corruption. Intact entries are synced: the process may have been killed between a write and its
+/// sync, and Ratis treats everything it reads as durable, serves it, counts it towards a majority
+/// and never syncs it again. A later power loss would then lose it.
+public final class TailRepair {
+
+    private TailRepair() {}
+
+    /// Repairs the open segment, keeping a copy, and syncs all segments.
+    ///
+    /// @throws ConcordException.OpenFailed if the damage is not a torn tail
+    public static void repair(Path segments, Path copies, Observer observer) {
+        try {
+            for (Segments.Segment segment : Segments.in(segments).all()) {
+                if (segment.isOpen()) {
+                    long synced = SyncedIndex.read(segments.resolveSibling("."));
+                    repairSegment(segment, synced, copies, observer);
+                }
+                DataDirectory.force(segment.path());
+            }
+            if (Files.isDirectory(segments)) {
+                DataDirectory.force(segments);
+            }
+        } catch (IOException e) {
+            throw new ConcordException.OpenFailed("the log in " + segments + " cannot be read", e);
+        }
+    }
+
+    private static void repairSegment(
+            Segments.Segment open, long synced, Path copies, Observer observer) throws IOException {
+        Path segment = open.path();
+        switch (SegmentScan.scan(Files.readAllBytes(segment), open.first(), synced)) {
+            case Finding.Whole() -> {}
+            case Finding.Damaged(long offset) -> throw damaged(segment, offset);
+            case Finding.Torn(long offset, long bytes) -> {
+                Path copy = copy(segment, copies);
+                try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                    channel.truncate(offset); // synced by the caller
+                }
+                observer.on(new Event.TailRepaired(segment, offset, bytes, copy));
+            }
+        }
+    }
+
+    private static Path copy(Path segment, Path copies) throws IOException {
+        Files.createDirectories(copies);
+        int number = 1;
+        Path copy;
+        do {
+            copy = copies.resolve(segment.getFileName() + "." + number++);
+        } while (Files.exists(copy));
+        Files.copy(segment, copy);
+        DataDirectory.force(copy);
+        return copy;
+    }
+
+    /// Finds the first damage in the closed segments, to explain why Ratis rejected the log.
+    public static Optional<ConcordException.OpenFailed> findDamage(Path segments) {
+        try {
+            for (Segments.Segment segment : Segments.in(segments).all()) {
+                if (!segment.isOpen()) {
+                    byte[] bytes = Files.readAllBytes(segment.path());
+                    switch (SegmentScan.scan(bytes, segment.first())) {
+                        case Finding.Whole() -> {}
+                        case Finding.Damaged(long offset) -> {
+                            return Optional.of(damaged(segment.path(), offset));
+                        }
+                        case Finding.Torn(long offset, _) -> {
+                            return Optional.of(damaged(segment.path(), offset));
+                        }
+                    }
+                }
+            }
+        } catch (IOException e) {
+            return Optional.of(
+                    new ConcordException.OpenFailed(
+                            "the log in " + segments + " cannot be read", e));
+        }
+        return Optional.empty();
+    }
+
+    private static ConcordException.OpenFailed damaged(Path segment, long offset) {
+        return new ConcordException.OpenFailed(
+                "the log is damaged: "
+                        + segment
+                        + " at offset "
+                        + offset
+                        + " does not hold what was written there. Acknowledged writes may be"
+                        + " affected, so nothing was changed. Check the disk. "
+                        + RepairAdvice.REBUILD);
+    }
+}

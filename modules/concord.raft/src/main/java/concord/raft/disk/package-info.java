@@ -1,0 +1,2 @@
+/// The data directory: log segments, snapshots, stored membership, crash repair and free space.
+package concord.raft.disk;

@@ -1,0 +1,115 @@
+package concord.raft.form;
+
+import concord.core.ConcordException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+
+/// The capabilities shared by all members: the newest format that all of them read, and the
+/// smallest of their limits.
+///
+/// Members exchange capabilities twice a second. A member's last report stays valid while it is
+/// down, until this process exits. A member that has not reported since this one started is assumed
+/// to read only the first release's format and to have no limits.
+///
+/// The format never decreases. Once all members read a format, entries use it, and members that
+/// start later learn it from the log. A new member must be able to read it.
+public final class CommonCapabilities {
+
+    private final Capabilities own;
+    private final IntSupplier reached;
+    private final Map<String, Capabilities> heard = new TreeMap<>();
+    private Set<String> members = Set.of();
+    private volatile Capabilities common;
+
+    /// @param node this member's name
+    /// @param own this member's capabilities
+    /// @param reached the newest format used in the log; may be called on any thread
+    public CommonCapabilities(String node, Capabilities own, IntSupplier reached) {
+        this.own = own;
+        this.reached = reached;
+        this.common = own.and(Capabilities.UNREPORTED);
+        heard.put(node, own);
+    }
+
+    /// This member's capabilities.
+    public Capabilities own() {
+        return own;
+    }
+
+    /// The capabilities currently known to be shared by all members.
+    public Capabilities now() {
+        Capabilities now = common;
+        return now.reading(Math.max(now.commandFormat(), reached.getAsInt()));
+    }
+
+    /// Sets the current members, including this one.
+    public synchronized void members(Collection<String> ids) {
+        if (members.size() != ids.size() || !members.containsAll(ids)) {
+            members = Set.copyOf(ids);
+            update();
+        }
+    }
+
+    /// Records the capabilities reported by a member, or by one that is about to be added.
+    public synchronized void heard(String id, Capabilities told) {
+        if (!told.equals(heard.put(id, told))) {
+            update();
+        }
+    }
+
+    private void update() {
+        members.stream()
+                .map(this::of)
+                .reduce(Capabilities::and)
+                .ifPresent(all ->
+                        common =
+                                all.reading(Math.max(all.commandFormat(), common.commandFormat())));
+    }
+
+    private Capabilities of(String id) {
+        return heard.getOrDefault(id, Capabilities.UNREPORTED);
+    }
+
+    /// Rejects a command whose format some member cannot read.
+    public void requireRead(int format) {
+        if (format > now().commandFormat()) {
+            throw new ConcordException.Unavailable(
+                    "this needs command format "
+                            + format
+                            + ", but support for it is not yet confirmed by "
+                            + lacking(format)
+                            + ". Nothing was written; upgrade every member to the newest"
+                            + " version, or remove it from the cluster");
+        }
+    }
+
+    private synchronized String lacking(int format) {
+        return members.isEmpty()
+                ? "the other members"
+                : members.stream()
+                        .filter(id -> of(id).commandFormat() < format)
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+    }
+
+    /// Rejects a new member that cannot read the format the cluster writes.
+    public void requireReads(String id, Capabilities told) {
+        int format = now().commandFormat();
+        if (told.commandFormat() < format) {
+            throw new ConcordException.InvalidRequest(
+                    id
+                            + " reads command formats up to "
+                            + told.commandFormat()
+                            + ", but this cluster writes "
+                            + format
+                            + ". Nothing was changed; start "
+                            + id
+                            + " with the version of the other members");
+        }
+        heard(id, told);
+    }
+}

@@ -1,0 +1,78 @@
+package concord.raft.heap;
+
+import concord.core.ConcordException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/// Checks that the data loaded at startup fits in the heap. If it does not, startup fails with the
+/// required size before the JVM dies and a supervisor restarts it in a loop.
+public final class StartupHeapCheck {
+
+    /// Above this usage a member can neither finish loading its data nor serve it.
+    private static final int EXHAUSTED_PERCENT = 90;
+
+    private static final long MIB = 1 << 20;
+
+    private final long maxBytes;
+    private final LongSupplier used;
+    private final BooleanSupplier collect;
+    private final long exhausted;
+    private volatile long lookAt;
+
+    public StartupHeapCheck() {
+        this(HeapMonitor.maxBytes(), StartupHeapCheck::usedBytes, StartupHeapCheck::collectGarbage);
+    }
+
+    /// @param used supplies the bytes in use, including garbage
+    /// @param collect runs a garbage collection; returns false if it cannot
+    StartupHeapCheck(long maxBytes, LongSupplier used, BooleanSupplier collect) {
+        this.maxBytes = maxBytes;
+        this.used = used;
+        this.collect = collect;
+        this.exhausted = maxBytes / 100 * EXHAUSTED_PERCENT;
+        this.lookAt = exhausted;
+    }
+
+    private static long usedBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    private static boolean collectGarbage() {
+        long before = collections();
+        System.gc();
+        return collections() > before; // a JVM option may disable explicit collections
+    }
+
+    private static long collections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
+    }
+
+    /// Throws if the heap is exhausted.
+    ///
+    /// @param loaded the fraction of the data loaded so far, from 0 to 1
+    /// @throws ConcordException.OpenFailed caused by an [OutOfMemoryError]
+    public void require(double loaded) {
+        if (used.getAsLong() <= lookAt || !collect.getAsBoolean()) {
+            return;
+        }
+        long left = used.getAsLong();
+        if (left > exhausted) {
+            long needed = Math.max(maxBytes, (long) (left / Math.max(loaded, 0.01))) / MIB;
+            throw new ConcordException.OpenFailed(
+                    "the data does not fit in the heap: it needs about "
+                            + needed
+                            + " MiB, and the heap has "
+                            + maxBytes / MIB
+                            + " MiB. Nothing is lost; start with more heap, such as"
+                            + " CONCORD_JAVA_OPTS=-Xmx"
+                            + 2 * needed
+                            + "m",
+                    new OutOfMemoryError("the data does not fit in the heap"));
+        }
+        lookAt = Math.max(exhausted, left + maxBytes / 50); // avoids a collection per call
+    }
+}

@@ -1,0 +1,236 @@
+package concord.raft.members;
+
+import concord.raft.apply.LogClock;
+import concord.raft.form.Introduction;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// Periodic maintenance of a cluster member. It synchronizes log time with the leader, so that it
+/// can continue from there if elected, replaces connections after a network partition and, on the
+/// leader, triggers the state comparison.
+public final class ClusterMaintenance implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final long CLOCK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long INQUIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// The minimum time a new leader waits for a slow member to report the log time. Without a
+    /// reply it uses its wall clock, and a wrong wall clock expires leases early.
+    private static final Duration MIN_CLOCK_TIMEOUT = Duration.ofMillis(1_500);
+
+    /// This many consecutive missed probes indicate a partition rather than a pause.
+    private static final int PARTITION_MISSES = 3;
+
+    /// An unresponsive member.
+    ///
+    /// @param misses the number of consecutive missed probes
+    /// @param why the failure of the first one
+    private record Silence(int misses, String why) {
+        Silence longer() {
+            return new Silence(misses + 1, why);
+        }
+
+        boolean isPartition() {
+            return misses >= PARTITION_MISSES;
+        }
+    }
+
+    private final ClusterView view;
+    private final Links links;
+    private final LogClock clock;
+    private final Duration silence;
+    private final long checkEveryNanos;
+    private final Runnable checkStates;
+    private final AtomicBoolean checking = new AtomicBoolean();
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final Map<String, Silence> silent = new ConcurrentHashMap<>();
+    private long lastProbe;
+    private long askedClock;
+    private long checked = System.nanoTime();
+    private long hadLeader = System.nanoTime();
+    private long lastInquiry;
+    private boolean everHadLeader;
+    private volatile boolean closed;
+
+    public ClusterMaintenance(
+            ClusterView view,
+            Links links,
+            LogClock clock,
+            Duration silence,
+            Duration checkInterval,
+            Runnable checkStates) {
+        this.view = view;
+        this.links = links;
+        this.clock = clock;
+        this.silence = silence;
+        this.checkEveryNanos = TimeUnit.NANOSECONDS.convert(checkInterval);
+        this.checkStates = checkStates;
+    }
+
+    /// Runs the tasks that are due. Called periodically by one thread.
+    public void tick() {
+        long now = System.nanoTime();
+        Optional<Peer> leader = view.heardLeader();
+        if (view.isLeading() || leader.isPresent()) {
+            hadLeader = now;
+            everHadLeader = true;
+        }
+        if (leader.isPresent() && now - askedClock > CLOCK_EVERY_NANOS) {
+            askedClock = now;
+            var _ = askClock(leader.get());
+        }
+        probeMembers(now);
+        if (view.isLeading() && checkEveryNanos > 0 && now - checked > checkEveryNanos) {
+            checked = now;
+            check();
+        }
+    }
+
+    /// Whether this member once had a leader and has now been without one long enough to
+    /// investigate.
+    public boolean isWithoutLeader() {
+        return everHadLeader && System.nanoTime() - hadLeader > 2 * silence.toNanos();
+    }
+
+    /// Rate-limits the investigation: returns true once per interval while there is no leader.
+    public boolean shouldAskWhyNoLeader() {
+        long now = System.nanoTime();
+        boolean isLost = isWithoutLeader() && now - lastInquiry > INQUIRY_INTERVAL_NANOS;
+        if (isLost) {
+            lastInquiry = now;
+        }
+        return isLost;
+    }
+
+    /// Asks the leader for the log time.
+    public CompletableFuture<Void> askClock(Peer leader) {
+        return time(leader, silence)
+                .thenAccept(clock::heard)
+                .exceptionally(e -> {
+                    LOG.log(
+                            System.Logger.Level.DEBUG,
+                            "cannot get the log time from the leader",
+                            e);
+                    return null;
+                });
+    }
+
+    /// Asks all other members for the log time, unless it is already known. Retries once if none
+    /// replies, because the connections may be new.
+    ///
+    /// @return completes with the first reply, or when all requests have failed
+    public CompletableFuture<Void> learnTime() {
+        return askAll().thenCompose(_ -> askAll());
+    }
+
+    private CompletableFuture<Void> askAll() {
+        CompletableFuture<Void> learned = new CompletableFuture<>();
+        if (clock.isKnown()) {
+            learned.complete(null);
+            return learned;
+        }
+        Duration timeout = silence.compareTo(MIN_CLOCK_TIMEOUT) > 0 ? silence : MIN_CLOCK_TIMEOUT;
+        CompletableFuture<?>[] answers =
+                view.others().stream()
+                        .map(peer ->
+                                time(peer, timeout)
+                                        .thenAccept(time -> {
+                                            clock.told(time);
+                                            learned.complete(null);
+                                        }))
+                        .toArray(CompletableFuture[]::new);
+        var _ = CompletableFuture.allOf(answers).whenComplete((_, _) -> learned.complete(null));
+        return learned;
+    }
+
+    private CompletableFuture<Long> time(Peer peer, Duration timeout) {
+        return links.ask(peer.address(), PeerCall.CLOCK, new byte[0], timeout)
+                .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
+    }
+
+    /// Probes every member for its introduction, which shows that it is alive and reports its
+    /// capabilities. A member that returns after a partition gets a new connection, because TCP
+    /// retransmits on the old one at ever longer intervals.
+    private void probeMembers(long now) {
+        if (now - lastProbe < PROBE_INTERVAL_NANOS) {
+            return;
+        }
+        lastProbe = now;
+        for (Peer peer : view.others()) {
+            if (asked.add(peer.id())) {
+                var _ =
+                        links.ask(peer.address(), PeerCall.HELLO, new byte[0], silence)
+                                .thenApply(told -> view.heard(peer, Introduction.read(told)))
+                                .whenComplete((isMember, failure) -> {
+                                    asked.remove(peer.id());
+                                    if (failure != null) {
+                                        silent(peer, reason(failure));
+                                    } else if (!isMember) {
+                                        silent(peer, "a different member answers at that address");
+                                    } else {
+                                        heard(peer);
+                                    }
+                                });
+            }
+        }
+    }
+
+    private static String reason(Throwable failure) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return String.valueOf(cause.getMessage());
+    }
+
+    private void silent(Peer peer, String why) {
+        silent.merge(peer.id(), new Silence(1, why), (known, _) -> known.longer());
+    }
+
+    private void heard(Peer peer) {
+        @Nullable Silence ended = silent.remove(peer.id());
+        if (ended != null && ended.isPartition() && !closed) {
+            view.raft().connections().ifPresent(it -> it.reconnect(peer.id()));
+        }
+    }
+
+    /// The reason a member is unreachable, if it has missed several probes.
+    public Optional<String> silence(Peer peer) {
+        return Optional.ofNullable(silent.get(peer.id()))
+                .filter(Silence::isPartition)
+                .map(Silence::why);
+    }
+
+    private void check() {
+        if (checking.compareAndSet(false, true)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    checkStates.run();
+                } catch (RuntimeException e) {
+                    if (!closed) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "cannot compare the members' states",
+                                e);
+                    }
+                } finally {
+                    checking.set(false);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,30 @@
+package concord.raft.members;
+
+import concord.raft.form.ClusterId;
+import concord.raft.form.Introduction;
+import concord.raft.peer.Leadership;
+import concord.raft.peer.Peer;
+import concord.raft.server.RaftMember;
+import java.util.List;
+import java.util.Optional;
+
+/// This member's view of its cluster, for the tasks that monitor the other members.
+public interface ClusterView extends Leadership {
+
+    /// The local Ratis server.
+    RaftMember raft();
+
+    /// The cluster id; empty until this member has joined.
+    Optional<ClusterId> id();
+
+    /// All other members, including joining and leaving ones.
+    List<Peer> others();
+
+    /// The member from which entries arrive. It may be unreachable from here.
+    Optional<Peer> heardLeader();
+
+    /// Records another member's introduction.
+    ///
+    /// @return false if it came from an unexpected member or another cluster
+    boolean heard(Peer from, Introduction told);
+}

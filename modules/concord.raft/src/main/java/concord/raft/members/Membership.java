@@ -1,0 +1,355 @@
+package concord.raft.members;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.Member;
+import concord.core.Role;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.raft.apply.StateCheck;
+import concord.raft.commit.LogEntry;
+import concord.raft.form.ClusterId;
+import concord.raft.form.CommonCapabilities;
+import concord.raft.form.Introduction;
+import concord.raft.form.Json;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.server.RaftMember;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Lists and changes the membership, on the leader.
+public final class Membership {
+
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+
+    /// How long to wait for a new member to listen: it may have only just started.
+    private static final Duration GREETING_LIMIT = Duration.ofSeconds(10);
+
+    private static final Duration CHANGE_LIMIT = Duration.ofMinutes(30);
+    private static final Duration CHECK_LIMIT = Duration.ofSeconds(60);
+
+    private final String node;
+    private final String name;
+    private final ClusterId cluster;
+    private final RaftMember raft;
+    private final Links links;
+    private final LeadershipTransfer leadershipTransfer;
+    private final StateCheck check;
+    private final CommonCapabilities common;
+    private final Observer observer;
+
+    public Membership(
+            String node,
+            String name,
+            ClusterId cluster,
+            RaftMember raft,
+            Links links,
+            LeadershipTransfer leadershipTransfer,
+            StateCheck check,
+            CommonCapabilities common,
+            Observer observer) {
+        this.node = node;
+        this.name = name;
+        this.cluster = cluster;
+        this.raft = raft;
+        this.links = links;
+        this.leadershipTransfer = leadershipTransfer;
+        this.check = check;
+        this.common = common;
+        this.observer = observer;
+    }
+
+    Cluster.Identity identity() {
+        return new Cluster.Identity(name, cluster.toString());
+    }
+
+    private RaftConfiguration configuration() {
+        return raft.configuration()
+                .orElseThrow(() -> new ConcordException.Unavailable("this member is starting"));
+    }
+
+    private Collection<RaftPeer> voters() {
+        return configuration().getCurrentPeers();
+    }
+
+    List<Member> members() {
+        Map<String, Member> members = new TreeMap<>();
+        for (RaftPeer peer : configuration().getAllPeers()) {
+            String id = peer.getId().toString();
+            boolean isSelf = id.equals(node);
+            members.put(
+                    id,
+                    new Member(
+                            id,
+                            peer.getAddress() == null ? "" : peer.getAddress(),
+                            isSelf ? Role.LEADER : Role.FOLLOWER,
+                            isSelf ? 0 : leadershipTransfer.lag(id)));
+        }
+        return List.copyOf(members.values());
+    }
+
+    /// @param replaced the member to be removed afterwards, or empty
+    void add(String id, String address, String replaced) {
+        Peer peer = new Peer(id, Endpoint.parse("the address of the new member", address));
+        Collection<RaftPeer> before = voters();
+        if (before.stream().anyMatch(it -> it.getId().toString().equals(id))) {
+            throw new ConcordException.ConditionFailed(
+                    "there is a member "
+                            + id
+                            + " already; remove it first, or choose another name");
+        }
+        requireRoom(before, replaced);
+        invite(peer);
+        List<RaftPeer> after = new ArrayList<>(before);
+        after.add(peer.toRaftPeer());
+        MembershipReplies.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
+    }
+
+    /// Enforces the member limit. A replacement may exceed it by one temporarily, so that the
+    /// number of voters never drops.
+    static void requireRoom(Collection<RaftPeer> before, String replaced) {
+        boolean isReplaced =
+                before.stream().anyMatch(peer -> peer.getId().toString().equals(replaced));
+        if (before.size() >= Cluster.MAX_MEMBERS + (isReplaced ? 1 : 0)) {
+            throw new ConcordException.InvalidRequest(
+                    "there are "
+                            + before.size()
+                            + " members; more than "
+                            + Cluster.MAX_MEMBERS
+                            + " only make writes slower");
+        }
+    }
+
+    /// Verifies the new member's identity and tells it which cluster to join.
+    private void invite(Peer peer) {
+        Introduction other = greet(peer);
+        if (!other.node().equals(peer.id())) {
+            throw new ConcordException.InvalidRequest(
+                    peer.address() + " is member " + other.node() + ", not " + peer.id());
+        }
+        if (other.isMember() && !other.cluster().equals(cluster.toString())) {
+            throw new ConcordException.Unavailable(
+                    peer
+                            + " belongs to another cluster, "
+                            + other.name()
+                            + " ("
+                            + other.cluster()
+                            + "); start it with an empty data.dir");
+        }
+        common.requireReads(peer.id(), other.capabilities());
+        if (!other.isMember()) {
+            MembershipReplies.await(
+                    links.ask(
+                            peer.address(),
+                            PeerCall.FORM,
+                            Json.bytes(
+                                    Json.object()
+                                            .put("do", "join")
+                                            .put("cluster", cluster.toString())
+                                            .put("name", name)),
+                            CALL_LIMIT),
+                    CALL_LIMIT.plusSeconds(1),
+                    "the join request to the new member");
+            awaitJoined(peer);
+        }
+    }
+
+    private Introduction hello(Peer peer) {
+        return Introduction.read(
+                MembershipReplies.await(
+                        links.ask(peer.address(), PeerCall.HELLO, new byte[0], CALL_LIMIT),
+                        CALL_LIMIT.plusSeconds(1),
+                        "the handshake with the new member"));
+    }
+
+    private Introduction greet(Peer peer) {
+        long end = System.nanoTime() + GREETING_LIMIT.toNanos();
+        while (true) {
+            try {
+                return hello(peer);
+            } catch (ConcordException.Unavailable e) {
+                if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
+                    throw new ConcordException.Unavailable(
+                            "no member answers at "
+                                    + peer.address()
+                                    + ", and nothing was changed; start "
+                                    + peer.id()
+                                    + " with an empty data.dir and check that "
+                                    + node
+                                    + " can reach that address: "
+                                    + e.getMessage(),
+                            e);
+                }
+            }
+            LockSupport.parkNanos(100_000_000);
+        }
+    }
+
+    private void awaitJoined(Peer peer) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (true) {
+            if (hello(peer).isMember()) {
+                return;
+            }
+            if (System.nanoTime() > end) {
+                throw new ConcordException.Unavailable(peer + " did not join in time");
+            }
+            LockSupport.parkNanos(20_000_000);
+        }
+    }
+
+    void remove(String id) {
+        Collection<RaftPeer> before = voters();
+        requireMember(id, before);
+        if (before.size() == 1) {
+            throw lastMember(id);
+        }
+        List<RaftPeer> after =
+                before.stream().filter(peer -> !peer.getId().toString().equals(id)).toList();
+        MembershipReplies.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
+    }
+
+    /// Transfers leadership before this member is removed.
+    void handOver() {
+        leadershipTransfer.handTo(
+                leadershipTransfer
+                        .successor()
+                        .orElseThrow(() ->
+                                voters().size() == 1
+                                        ? lastMember(node)
+                                        : new ConcordException.Unavailable(
+                                                "no other member answers "
+                                                        + node
+                                                        + ", so none can take over as leader;"
+                                                        + " nothing was changed")));
+    }
+
+    private static ConcordException.InvalidRequest lastMember(String id) {
+        return new ConcordException.InvalidRequest(id + " is the last member; a cluster needs one");
+    }
+
+    void transfer(String id) {
+        requireMember(id, voters());
+        leadershipTransfer.handTo(id);
+    }
+
+    private static void requireMember(String id, Collection<RaftPeer> peers) {
+        if (peers.stream().noneMatch(peer -> peer.getId().toString().equals(id))) {
+            throw new ConcordException.NotFound(
+                    "there is no member " + id + "; the members are " + names(peers));
+        }
+    }
+
+    private static String names(Collection<RaftPeer> peers) {
+        return String.join(
+                ", ", peers.stream().map(peer -> peer.getId().toString()).sorted().toList());
+    }
+
+    Cluster.StateHashes compareStates() {
+        long index =
+                MembershipReplies.await(
+                        raft.append(LogEntry.check(common.now().commandFormat())),
+                        CHECK_LIMIT,
+                        "the log entry for the state comparison");
+        byte[] question = Long.toString(index).getBytes(StandardCharsets.US_ASCII);
+        Map<String, CompletableFuture<String>> answers = new TreeMap<>();
+        for (RaftPeer each : voters()) {
+            String id = each.getId().toString();
+            answers.put(
+                    id,
+                    id.equals(node)
+                            ? check.of(index)
+                            : Peer.of(each)
+                                    .map(peer ->
+                                            links.ask(
+                                                            peer.address(),
+                                                            PeerCall.STATE_HASH,
+                                                            question,
+                                                            CHECK_LIMIT)
+                                                    .thenApply(Membership::text))
+                                    .orElseGet(() ->
+                                            CompletableFuture.failedFuture(
+                                                    new IllegalStateException("no address"))));
+        }
+        Map<String, String> hashes = new TreeMap<>();
+        answers.forEach((id, answer) -> {
+            try {
+                hashes.put(id, answer.get(CHECK_LIMIT.toSeconds(), TimeUnit.SECONDS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (ExecutionException | TimeoutException e) {
+                System.getLogger("concord.raft")
+                        .log(System.Logger.Level.INFO, "cannot get the state hash of " + id, e);
+            }
+        });
+        Cluster.StateHashes states = new Cluster.StateHashes(index, hashes);
+        if (!states.agree()) {
+            observer.on(new Event.Diverged(node, index, states.hashes(), states.odd()));
+            states.odd().forEach(id -> stop(id, index));
+        }
+        return states;
+    }
+
+    private void stop(String id, long index) {
+        byte[] order = Json.bytes(Json.object().put("do", "stop").put("index", index));
+        voters().stream()
+                .filter(peer -> peer.getId().toString().equals(id))
+                .flatMap(peer -> Peer.of(peer).stream())
+                .forEach(peer -> {
+                    var _ = links.ask(peer.address(), PeerCall.MANAGE, order, CALL_LIMIT);
+                });
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.US_ASCII);
+    }
+
+    /// Executes a membership request, which another member may have forwarded.
+    JsonNode answer(JsonNode request) {
+        ObjectNode answer = Json.object();
+        switch (request.path("do").asText()) {
+            case "members" -> {
+                var array = answer.putArray("members");
+                members()
+                        .forEach(member ->
+                                array.addObject()
+                                        .put("id", member.id())
+                                        .put("address", member.address())
+                                        .put("role", member.role().name())
+                                        .put("lag", member.lagEntries()));
+            }
+            case "add" ->
+                    add(
+                            request.path("id").asText(),
+                            request.path("address").asText(),
+                            request.path("replaces").asText());
+            case "remove" -> remove(request.path("id").asText());
+            case "transfer" -> transfer(request.path("id").asText());
+            case "compare" -> {
+                Cluster.StateHashes states = compareStates();
+                answer.put("index", states.index());
+                ObjectNode hashes = answer.putObject("hashes");
+                states.hashes().forEach(hashes::put);
+            }
+            default -> throw new ConcordException.InvalidRequest("unknown membership request");
+        }
+        return answer;
+    }
+}

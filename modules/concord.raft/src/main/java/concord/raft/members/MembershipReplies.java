@@ -1,0 +1,41 @@
+package concord.raft.members;
+
+import concord.core.ConcordException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Awaits the reply of Ratis or another member to a membership request, and translates failures
+/// into errors for the caller.
+final class MembershipReplies {
+
+    private MembershipReplies() {}
+
+    /// @param what the awaited action, phrased as the subject of a sentence
+    static <T> T await(CompletableFuture<T> future, Duration limit, String what) {
+        try {
+            return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.Unavailable("interrupted while waiting for " + what, e);
+        } catch (TimeoutException e) {
+            throw new ConcordException.Unavailable(
+                    what + " took longer than " + limit.toSeconds() + " s; it may still complete",
+                    e);
+        } catch (ExecutionException e) {
+            throw failure(what, e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    private static ConcordException failure(String what, Throwable cause) {
+        // Ratis puts stack traces into its messages.
+        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+        return said.contains("current configuration") || said.contains("in progress")
+                ? new ConcordException.ConditionFailed(
+                        "another membership change is in progress; check the members"
+                                + " and retry")
+                : new ConcordException.Unavailable(what + " failed: " + said, cause);
+    }
+}

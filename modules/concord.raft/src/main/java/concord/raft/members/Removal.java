@@ -1,0 +1,70 @@
+package concord.raft.members;
+
+import concord.raft.form.Introduction;
+import concord.raft.peer.Peer;
+import java.util.Collection;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Decides from a configuration whether this member was removed. The configuration is either the
+/// newest local one or another member's, since a removed member receives no more entries.
+///
+/// Another member may lag, so its configuration counts only if it is newer than the local one. A
+/// member that never appeared in a locally applied configuration is joining, not removed: the first
+/// configurations it sees predate its addition.
+public final class Removal {
+
+    private final String node;
+    private volatile boolean wasIn;
+
+    /// @param node the member's name
+    public Removal(String node) {
+        this.node = node;
+    }
+
+    /// Records a configuration that was applied locally, now or before this start.
+    public void applied(RaftConfiguration configuration) {
+        if (has(configuration.getAllPeers())) {
+            wasIn = true;
+        }
+    }
+
+    /// Whether the newest local configuration shows the removal. It must be applied and not joint.
+    boolean isToldBy(RaftConfiguration own, long appliedIndex) {
+        return wasIn
+                && !own.getCurrentPeers().isEmpty()
+                && !has(own.getCurrentPeers())
+                && own.getPreviousPeers().isEmpty()
+                && own.getLogEntryIndex() <= appliedIndex;
+    }
+
+    /// Whether another member's configuration shows the removal.
+    ///
+    /// @param own the newest local configuration
+    boolean isToldBy(Introduction other, String cluster, RaftConfiguration own) {
+        return wasIn
+                && other.cluster().equals(cluster)
+                && other.membersAt() > own.getLogEntryIndex()
+                && !other.members().isEmpty()
+                && isNone(other.members().stream().map(Peer::id));
+    }
+
+    /// The failure that a removed member reports.
+    public IllegalStateException failure(String cluster) {
+        return new IllegalStateException(
+                "member "
+                        + node
+                        + " was removed from cluster "
+                        + cluster
+                        + ". To rejoin, empty its data.dir, start it and add it as a new member");
+    }
+
+    private boolean has(Collection<RaftPeer> peers) {
+        return !isNone(peers.stream().map(peer -> peer.getId().toString()));
+    }
+
+    private boolean isNone(Stream<String> names) {
+        return names.noneMatch(node::equals);
+    }
+}

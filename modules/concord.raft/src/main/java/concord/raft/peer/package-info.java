@@ -1,0 +1,2 @@
+/// Member addresses and Concord's own RPCs between members.
+package concord.raft.peer;

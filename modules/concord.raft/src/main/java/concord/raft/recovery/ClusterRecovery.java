@@ -1,0 +1,225 @@
+package concord.raft.recovery;
+
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.spi.EngineProvider.Recovered;
+import concord.core.spi.Image;
+import concord.core.spi.Machine;
+import concord.core.spi.Observer;
+import concord.core.spi.Surroundings;
+import concord.raft.config.NetworkSettings;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.GroupReplacement;
+import concord.raft.disk.OfflineGroup;
+import concord.raft.disk.SingleMemberGroup;
+import concord.raft.disk.TailRepair;
+import concord.raft.form.ClusterId;
+import concord.raft.peer.Links;
+import concord.raft.peer.MemberList;
+import concord.raft.peer.Peer;
+import concord.raft.server.RatisConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/// Builds a single-member cluster from the data of a member whose cluster has lost its majority.
+///
+/// Recovery runs only if all safety checks pass, and changes nothing until the new group is
+/// durable; then [GroupReplacement] swaps it in. The new cluster id locks out members of the old
+/// cluster, should one return.
+public final class ClusterRecovery {
+
+    private final Settings settings;
+    private final String node;
+    private final Set<String> lost;
+    private final Machine machine;
+    private final Observer observer;
+    private final Surroundings surroundings;
+
+    public ClusterRecovery(
+            Settings settings,
+            Set<String> lost,
+            Machine machine,
+            Observer observer,
+            Surroundings surroundings) {
+        this.settings = settings;
+        this.node = settings.get(Settings.NODE_ID);
+        this.lost = new TreeSet<>(lost);
+        this.machine = machine;
+        this.observer = observer;
+        this.surroundings = surroundings;
+    }
+
+    public Recovered run() {
+        Path root = settings.get(Settings.DATA_DIR).toAbsolutePath().normalize();
+        if (!DataDirectory.isUsed(root)) {
+            throw neverInCluster(root);
+        }
+        try (DataDirectory directory =
+                DataDirectory.open(root, node, settings.get(Settings.CLUSTER_NAME))) {
+            ClusterId old = directory.cluster().orElseThrow(() -> neverInCluster(root));
+            Path segments = directory.segments(old);
+            if (!Files.isDirectory(segments)) {
+                throw nothing(old);
+            }
+            TailRepair.repair(segments, directory.repaired(), observer);
+            try (OfflineGroup group =
+                    OfflineGroup.open(
+                            directory.group(old),
+                            RatisConfiguration.entryMaxBytes(
+                                    directory.withStoredLimits(settings)))) {
+                return recover(directory, old, group);
+            } catch (ConcordException e) {
+                throw e;
+            } catch (IOException | RuntimeException e) {
+                throw TailRepair.findDamage(segments).orElseGet(() -> failed(root, e));
+            }
+        } catch (IOException e) {
+            throw failed(root, e);
+        }
+    }
+
+    private Recovered recover(DataDirectory directory, ClusterId old, OfflineGroup group)
+            throws IOException {
+        RaftConfiguration configuration = group.configuration().orElseThrow(() -> nothing(old));
+        Map<String, RaftPeer> members = members(configuration);
+        requireLost(old, members);
+        Peer known =
+                Optional.ofNullable(members.get(node))
+                        .flatMap(Peer::of)
+                        .orElseThrow(() -> nothing(old));
+        NetworkSettings network =
+                NetworkSettings.isAlone(settings)
+                        ? new NetworkSettings(settings, Optional.empty(), known)
+                        : NetworkSettings.of(settings);
+        try (Links links = links(network, old)) {
+            SurvivorProbe survivors =
+                    new SurvivorProbe(links, settings.get(Settings.CLUSTER_NAME), old);
+            Collection<Peer> peers = peers(members, network);
+            survivors.requireNone(peers);
+            TermIndex last = group.replay(machine, observer);
+            // The new configuration takes the index after the last entry.
+            TermIndex at =
+                    TermIndex.valueOf(Math.max(group.term(), last.getTerm()), last.getIndex() + 1);
+            ClusterId fresh = ClusterId.random();
+            GroupReplacement replacement = new GroupReplacement(directory);
+            try (Image image = machine.capture()) {
+                SingleMemberGroup.write(replacement.staged(fresh), network.self(), at, image);
+                survivors.requireNone(peers); // the replay may have taken a while
+            } catch (IOException | RuntimeException e) {
+                replacement.discard();
+                throw e;
+            }
+            group.close();
+            replacement.commit(fresh);
+            return new Recovered(old.toString(), fresh.toString(), last.getIndex());
+        }
+    }
+
+    /// All members of a configuration, including both sides of a joint configuration.
+    private static Map<String, RaftPeer> members(RaftConfiguration configuration) {
+        Map<String, RaftPeer> members = new TreeMap<>();
+        for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
+            configuration
+                    .getAllPeers(role)
+                    .forEach(peer -> members.put(peer.getId().toString(), peer));
+        }
+        return members;
+    }
+
+    private void requireLost(ClusterId old, Map<String, RaftPeer> members) {
+        Set<String> others = new TreeSet<>(members.keySet());
+        if (!others.remove(node)) {
+            throw new ConcordException.OpenFailed(
+                    node
+                            + " is no longer a member of cluster "
+                            + old
+                            + ", whose members are "
+                            + list(members)
+                            + ": recover one of those");
+        }
+        if (others.isEmpty()) {
+            throw new ConcordException.ConditionFailed(
+                    node
+                            + " is the only member of cluster "
+                            + old
+                            + ": there is nothing to recover; start it");
+        }
+        if (!others.equals(lost)) {
+            throw new ConcordException.InvalidRequest(
+                    "lost is '"
+                            + String.join(",", lost)
+                            + "', but the members of cluster "
+                            + old
+                            + " besides "
+                            + node
+                            + " are "
+                            + list(members)
+                            + ": it has to be '"
+                            + String.join(",", others)
+                            + "', if all of them are permanently lost");
+        }
+    }
+
+    private String list(Map<String, RaftPeer> members) {
+        return String.join(
+                ", ",
+                members.values().stream()
+                        .filter(peer -> !peer.getId().toString().equals(node))
+                        .map(peer -> peer.getId() + "@" + peer.getAddress())
+                        .toList());
+    }
+
+    private Links links(NetworkSettings network, ClusterId old) {
+        GrpcTlsConfig tls = network.tls(surroundings);
+        return new Links(
+                node,
+                old::toString,
+                tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
+                Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
+    }
+
+    /// The addresses to probe: those in the settings and the last known ones of all members,
+    /// including this one, since a copy of it may be running.
+    private static Collection<Peer> peers(Map<String, RaftPeer> members, NetworkSettings network) {
+        Set<Peer> peers = new TreeSet<>(Comparator.comparing(Peer::toString));
+        members.values().forEach(peer -> Peer.of(peer).ifPresent(peers::add));
+        network.members().map(MemberList::peers).ifPresent(peers::addAll);
+        return List.copyOf(peers);
+    }
+
+    private static ConcordException.OpenFailed neverInCluster(Path root) {
+        return new ConcordException.OpenFailed(
+                "data.dir "
+                        + root
+                        + " has never been in a cluster: there is nothing to recover; set"
+                        + " data.dir to a member's data directory");
+    }
+
+    private ConcordException.OpenFailed nothing(ClusterId old) {
+        return new ConcordException.OpenFailed(
+                node
+                        + " has joined cluster "
+                        + old
+                        + " but has received no data from it: recover another member");
+    }
+
+    private static ConcordException.OpenFailed failed(Path root, Exception e) {
+        return new ConcordException.OpenFailed(
+                "the data in " + root + " cannot be recovered: " + e.getMessage(), e);
+    }
+}

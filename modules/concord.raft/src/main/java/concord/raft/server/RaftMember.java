@@ -1,0 +1,359 @@
+package concord.raft.server;
+
+import concord.core.ConcordException;
+import concord.core.Role;
+import concord.core.spi.Engine.EngineStatus;
+import concord.raft.apply.EntryMessage;
+import concord.raft.apply.LogMachine;
+import concord.raft.form.ClusterId;
+import concord.raft.net.ResolvingServices;
+import concord.raft.peer.Peer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/// This member's Ratis server and the operations on it.
+public final class RaftMember {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final int OWN_END_MILLIS = 10_000;
+    private static final int PAUSE_MILLIS = 10;
+
+    private final RaftPeerId peerId;
+    private final LogMachine machine;
+    private final RaftServer server;
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+    private volatile @Nullable RaftGroupId groupId;
+    private volatile RaftServer.@Nullable Division division;
+
+    /// @param directory Ratis' storage directory; a group found there starts with the server
+    /// @param transport the transport to other members
+    public RaftMember(String node, Path directory, LogMachine machine, Transport transport)
+            throws IOException {
+        this.peerId = RaftPeerId.valueOf(node);
+        this.machine = machine;
+        Files.createDirectories(directory);
+        this.server =
+                RaftServer.newBuilder()
+                        .setServerId(peerId)
+                        .setStateMachine(machine)
+                        .setOption(RaftStorage.StartupOption.RECOVER)
+                        .setProperties(transport.properties())
+                        .setParameters(transport.parameters())
+                        .build();
+    }
+
+    private static RaftGroupId groupId(ClusterId cluster) {
+        return RaftGroupId.valueOf(cluster.uuid());
+    }
+
+    /// Starts listening, and resumes the stored group if there is one.
+    public void start() throws IOException {
+        for (RaftGroupId known : server.getGroupIds()) {
+            groupId = known; // it may have a leader before join is called
+        }
+        try {
+            server.start();
+        } catch (ExitUtils.ExitException e) {
+            String why = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
+            throw new ConcordException.OpenFailed(
+                    "cannot listen for other members ("
+                            + why
+                            + "): choose another raft.host or raft.port, or stop the process"
+                            + " that uses the port",
+                    e);
+        }
+    }
+
+    /// Joins a cluster whose files `GroupFiles` has prepared.
+    ///
+    /// @param members the initial members; empty if this member learns them from the leader
+    public void join(ClusterId cluster, Collection<Peer> members) throws IOException {
+        RaftGroupId id = groupId(cluster);
+        groupId = id;
+        boolean known = false;
+        for (RaftGroupId each : server.getGroupIds()) {
+            known |= each.equals(id);
+        }
+        if (!known) {
+            RaftGroup group =
+                    RaftGroup.valueOf(id, members.stream().map(Peer::toRaftPeer).toList());
+            check(
+                    server.groupManagement(
+                            GroupManagementRequest.newAdd(
+                                    clientId, peerId, callIds.incrementAndGet(), group, false)));
+        }
+        division = server.getDivision(id);
+    }
+
+    private static void check(RaftClientReply reply) throws IOException {
+        if (!reply.isSuccess()) {
+            throw new IOException(reply.getException());
+        }
+    }
+
+    /// The current term, or 0 if there is none yet. Also works while [#join] is in progress.
+    public long term() {
+        RaftServer.Division now = division;
+        RaftGroupId id = groupId;
+        try {
+            return now != null
+                    ? now.getInfo().getCurrentTerm()
+                    : id == null ? 0 : server.getDivision(id).getInfo().getCurrentTerm();
+        } catch (IOException e) {
+            return 0; // the group is gone, the member is being closed
+        }
+    }
+
+    /// The current term, if this member is its leader and ready to serve.
+    public OptionalLong leads() {
+        RaftServer.Division now = division;
+        if (now == null) {
+            return OptionalLong.empty();
+        }
+        DivisionInfo info = now.getInfo();
+        long term = info.getCurrentTerm();
+        boolean ready = info.isLeader() && info.isLeaderReady();
+        return ready && info.getCurrentTerm() == term
+                ? OptionalLong.of(term)
+                : OptionalLong.empty();
+    }
+
+    /// The leader's name, if known.
+    public Optional<String> leader() {
+        RaftServer.Division now = division;
+        return Optional.ofNullable(now == null ? null : now.getInfo().getLeaderId())
+                .map(RaftPeerId::toString);
+    }
+
+    /// The last log index known to be committed, -1 when there is none.
+    public long committedIndex() {
+        RaftServer.Division now = division;
+        return now == null ? -1 : now.getRaftLog().getLastCommittedIndex();
+    }
+
+    /// The newest configuration in the log.
+    public Optional<RaftConfiguration> configuration() {
+        return Optional.ofNullable(division).map(RaftServer.Division::getRaftConf);
+    }
+
+    /// Proposes an entry. Success is signalled when it is applied.
+    ///
+    /// @param onFailure called if the entry failed or its outcome is unknown
+    public void submit(byte[] entry, Consumer<Throwable> onFailure) {
+        var _ =
+                append(entry)
+                        .whenComplete((_, failure) -> {
+                            if (failure != null) {
+                                onFailure.accept(failure);
+                            }
+                        });
+    }
+
+    /// Proposes an entry.
+    ///
+    /// @return completes with its index when it is applied locally
+    public CompletableFuture<Long> append(byte[] entry) {
+        RaftServer.Division now = division;
+        RaftGroupId id = groupId;
+        if (now == null || id == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("not started"));
+        }
+        try {
+            RaftClientRequest request =
+                    RaftClientRequest.newBuilder()
+                            .setClientId(clientId)
+                            .setServerId(peerId)
+                            .setGroupId(id)
+                            .setCallId(callIds.incrementAndGet())
+                            .setMessage(new EntryMessage(entry))
+                            .setType(RaftClientRequest.writeRequestType())
+                            .build();
+            // Straight to the division: the server's own method adds a hop to another thread.
+            return ((RaftClientAsynchronousProtocol) now)
+                    .submitClientRequestAsync(request)
+                    .thenApply(RaftMember::index);
+        } catch (IOException | RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static long index(RaftClientReply reply) {
+        if (!reply.isSuccess()) {
+            throw new CompletionException(reply.getException());
+        }
+        return reply.getLogIndex();
+    }
+
+    /// Changes the voters, provided that the current ones still equal `from`.
+    public CompletableFuture<Void> change(Collection<RaftPeer> from, Collection<RaftPeer> to) {
+        SetConfigurationRequest.Arguments arguments =
+                SetConfigurationRequest.Arguments.newBuilder()
+                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                        .setServersInCurrentConf(List.copyOf(from))
+                        .setServersInNewConf(Voters.next(from, to))
+                        .build();
+        try {
+            return server.setConfigurationAsync(
+                            new SetConfigurationRequest(
+                                    clientId,
+                                    peerId,
+                                    requireGroup(),
+                                    callIds.incrementAndGet(),
+                                    arguments))
+                    .thenAccept(RaftMember::index);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /// Transfers leadership to another member.
+    public CompletableFuture<Void> transfer(String to, long limitMillis) {
+        try {
+            return server.transferLeadershipAsync(
+                            new TransferLeadershipRequest(
+                                    clientId,
+                                    peerId,
+                                    requireGroup(),
+                                    callIds.incrementAndGet(),
+                                    RaftPeerId.valueOf(to),
+                                    limitMillis))
+                    .thenAccept(RaftMember::index);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private RaftGroupId requireGroup() throws IOException {
+        RaftGroupId id = groupId;
+        if (id == null) {
+            throw new IOException("this member has not joined a cluster yet");
+        }
+        return id;
+    }
+
+    /// Purges the log up to an index that a durable snapshot covers. Segments that cannot be purged
+    /// yet remain for the next call.
+    public void purgeLog(long index) {
+        RaftServer.Division now = division;
+        if (now != null) {
+            var _ = now.getRaftLog().purge(index);
+        }
+    }
+
+    /// The failure, if Ratis has stopped on its own. It silently closes a member whose threads die.
+    public Optional<Throwable> failure() {
+        RaftServer.Division now = division;
+        return now == null || now.getInfo().isAlive()
+                ? Optional.empty()
+                : Optional.of(
+                        new IllegalStateException(
+                                "Raft has stopped unexpectedly (its state is "
+                                        + now.getInfo().getLifeCycleState()
+                                        + "). Nothing that was acknowledged is lost. Check the"
+                                        + " member's log output and the disk of data.dir, then"
+                                        + " start again"));
+    }
+
+    /// The index of the last entry in the log, -1 when there is none.
+    public long lastLogIndex() {
+        RaftServer.Division now = division;
+        TermIndex last = now == null ? null : now.getRaftLog().getLastEntryTermIndex();
+        return last == null ? -1 : last.getIndex();
+    }
+
+    /// Ratis' status, combined with a problem supplied by the caller.
+    public EngineStatus status(Optional<String> problem) {
+        RaftServer.Division now = division;
+        if (now == null) {
+            return new EngineStatus(Role.LEARNER, Optional.empty(), 0, -1, -1, problem);
+        }
+        DivisionInfo info = now.getInfo();
+        return new EngineStatus(
+                role(info),
+                leader(),
+                info.getCurrentTerm(),
+                now.getRaftLog().getLastCommittedIndex(),
+                info.getLastAppliedIndex(),
+                problem);
+    }
+
+    /// The status of a stopped member.
+    public static EngineStatus stopped(Optional<String> problem) {
+        return new EngineStatus(Role.STOPPED, Optional.empty(), 0, -1, -1, problem);
+    }
+
+    private static Role role(DivisionInfo info) {
+        return switch (info.getCurrentRole()) {
+            case LEADER -> Role.LEADER;
+            case CANDIDATE -> Role.CANDIDATE;
+            case FOLLOWER -> Role.FOLLOWER;
+            case LISTENER -> Role.LEARNER;
+            case UNRECOGNIZED -> Role.STOPPED;
+        };
+    }
+
+    /// Ratis' connections to the other members; empty for a standalone member.
+    public Optional<ResolvingServices> connections() {
+        return server.getServerRpc() instanceof ResolvingServices members
+                ? Optional.of(members)
+                : Optional.empty();
+    }
+
+    /// Closes the server. No entries are applied after this returns.
+    public void close() {
+        if (machine.isBroken()) {
+            awaitOwnEnd();
+        }
+        try {
+            server.close();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "Raft did not shut down cleanly", e);
+        }
+    }
+
+    /// Waits for Ratis to close itself, which it does from the apply thread after a snapshot fails
+    /// to load. Closing first would deadlock: the closer joins that thread, which waits for the
+    /// close and never checks again.
+    private void awaitOwnEnd() {
+        RaftServer.Division now = division;
+        try {
+            for (int waited = 0; waited < OWN_END_MILLIS; waited += PAUSE_MILLIS) {
+                if (now == null || now.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
+                    return;
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package concord.raft.server;
+
+import concord.core.Cluster;
+import concord.core.Settings;
+import concord.core.spi.Proposal;
+import concord.raft.commit.GroupCommitter;
+import concord.raft.commit.InFlightBatches;
+import concord.raft.config.RaftSettings;
+import concord.raft.net.GrpcTransport;
+import concord.raft.solo.SoloTransport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/// Ratis' settings, and why they differ from its defaults. None of them weakens durability.
+public final class RatisConfiguration {
+
+    /// Headroom above the largest proposal, for headers and Ratis' own fields. They must stay well
+    /// below it: Ratis writes an entry of the maximum size but cannot read it back, because only
+    /// the reader counts the length prefix and checksum.
+    private static final int ENTRY_OVERHEAD_BYTES = 64 << 10;
+
+    /// The headroom that Ratis requires in a message, above its payload.
+    private static final int MESSAGE_OVERHEAD_BYTES = 2 << 20;
+
+    private static final long SNAPSHOT_CHUNK_BYTES = 4L << 20;
+
+    /// The size of a log segment. Its entries stay in memory until the next segment starts.
+    private static final long SEGMENT_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 32, 4L << 20, 32L << 20);
+
+    private static final TimeDuration DAY = TimeDuration.valueOf(1, TimeUnit.DAYS);
+
+    private RatisConfiguration() {}
+
+    /// The settings for a standalone member.
+    static RaftProperties solo(Settings settings, Path directory) {
+        RaftProperties properties = common(settings, directory);
+        RaftConfigKeys.Rpc.setType(properties, new SoloTransport());
+        // No follower reads old segments.
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 0);
+        // It elects itself at once and never steps down because of a JVM pause.
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(1));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(2));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, DAY);
+        return properties;
+    }
+
+    /// The settings for a cluster member.
+    static RaftProperties cluster(Settings settings, Path directory) {
+        RaftProperties properties = common(settings, directory);
+        RaftConfigKeys.Rpc.setType(properties, new GrpcTransport());
+        GrpcConfigKeys.Server.setHost(properties, settings.get(RaftSettings.HOST));
+        GrpcConfigKeys.Server.setPort(properties, settings.get(RaftSettings.PORT));
+        GrpcConfigKeys.setMessageSizeMax(
+                properties, SizeInBytes.valueOf(messageMaxBytes(settings)));
+        Duration silence = settings.get(RaftSettings.ELECTION_TIMEOUT);
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(silence));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(electionTimeoutMax(settings)));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(silence.dividedBy(4)));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, time(silence));
+        // Every member starts a new segment with each new leader, so time spent preallocating it
+        // lengthens the failover.
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(1L << 20));
+        // By default a returning member would wait up to 5 s. Retries are unlimited.
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10,300ms,2000000000");
+        // A leader cut off from the majority steps down; until then strong reads check a quorum.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                properties, time(electionTimeoutMax(settings).multipliedBy(2)));
+        RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
+        // Notifies LogMachine whenever a follower without a leader stands for election.
+        RaftServerConfigKeys.Notification.setNoLeaderTimeout(properties, millis(0));
+        // The lag at which a new member counts as caught up, in entries (batches).
+        RaftServerConfigKeys.setStagingCatchupGap(properties, 100);
+        // A new member is silent while it syncs a received snapshot: about a minute for 10 GB.
+        RaftServerConfigKeys.setStagingTimeout(properties, seconds(120));
+        return properties;
+    }
+
+    /// The maximum election timeout, a quarter above the minimum. Ratis checks only at the end of
+    /// each timeout, so two can elapse before it acts. A vote takes about 30 ms, so this spread
+    /// makes split votes rare.
+    public static Duration electionTimeoutMax(Settings settings) {
+        return settings.get(RaftSettings.ELECTION_TIMEOUT).multipliedBy(5).dividedBy(4);
+    }
+
+    /// The maximum log entry size, which fits the largest proposal or a full batch.
+    public static long entryMaxBytes(Settings settings) {
+        return entryMaxBytes(settings.get(Settings.VALUE_MAX_BYTES));
+    }
+
+    /// The maximum log entry size for a given value limit.
+    public static long entryMaxBytes(long valueMaxBytes) {
+        return Math.max(valueMaxBytes + Proposal.BESIDE_VALUE_MAX_BYTES, GroupCommitter.BATCH_BYTES)
+                + ENTRY_OVERHEAD_BYTES;
+    }
+
+    /// The maximum message size between members, which fits an entry or a snapshot chunk.
+    public static long messageMaxBytes(Settings settings) {
+        return Math.max(entryMaxBytes(settings), SNAPSHOT_CHUNK_BYTES) + MESSAGE_OVERHEAD_BYTES;
+    }
+
+    private static RaftProperties common(Settings settings, Path directory) {
+        RaftProperties properties = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+        log(properties, entryMaxBytes(settings));
+        snapshots(properties);
+        // Exactly-once belongs in the replicated state; Ratis' cache is memory only.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
+        // Keeps running after a laptop sleeps or the process is suspended.
+        RaftServerConfigKeys.setCloseThreshold(properties, DAY);
+        return properties;
+    }
+
+    private static void log(RaftProperties properties, long entryMaxBytes) {
+        SizeInBytes entry = SizeInBytes.valueOf(entryMaxBytes);
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
+        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, 1024);
+        // An entry is a batch already: it goes to the followers at once.
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
+                properties, SizeInBytes.valueOf(SNAPSHOT_CHUNK_BYTES));
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        RaftServerConfigKeys.Log.setWriteBufferSize(
+                properties, SizeInBytes.valueOf(entry.getSize() + 8));
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
+        // Fits all members' in-flight batches, including an extra member during a replacement.
+        // Beyond these limits Ratis rejects entries, and all of them would be resent.
+        SizeInBytes inFlight =
+                SizeInBytes.valueOf(
+                        (Cluster.MAX_MEMBERS + 1)
+                                * (InFlightBatches.WINDOW_BYTES + entry.getSize()));
+        RaftServerConfigKeys.Write.setByteLimit(properties, inFlight);
+        RaftServerConfigKeys.Log.setQueueByteLimit(properties, inFlight);
+        // Entries are batches: one fsync for all that are in flight.
+        RaftServerConfigKeys.Log.setForceSyncNum(properties, 512);
+        // Both would report entries as durable before they are.
+        RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
+        RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
+        // Would add an entry per entry, to store a commit index that a leader recovers anyway.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
+                properties, SizeInBytes.valueOf(SEGMENT_BYTES));
+        // Counted in entries, which are batches here: purge whenever a snapshot allows it.
+        RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
+        RaftServerConfigKeys.Log.setCorruptionPolicy(
+                properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
+    }
+
+    /// Concord triggers snapshots itself: Ratis counts entries, which are batches of any size.
+    private static void snapshots(RaftProperties properties) {
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
+        RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
+    }
+
+    private static TimeDuration seconds(int seconds) {
+        return TimeDuration.valueOf(seconds, TimeUnit.SECONDS);
+    }
+
+    private static TimeDuration millis(int millis) {
+        return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
+    }
+
+    private static TimeDuration time(Duration duration) {
+        return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,65 @@
+package concord.raft.server;
+
+import concord.core.Settings;
+import concord.core.spi.Surroundings;
+import concord.raft.net.Followers;
+import concord.raft.net.GrpcTransport;
+import concord.raft.net.SerializingInterceptor;
+import concord.raft.peer.Addresses;
+import concord.raft.peer.PeerService;
+import concord.raft.peer.RecipientInterceptor;
+import concord.raft.peer.VoteRequestInterceptor;
+import concord.raft.peer.WireInterceptor;
+import java.nio.file.Path;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.jspecify.annotations.Nullable;
+
+/// The transport between members: gRPC, or none for a standalone member.
+///
+/// @param properties Ratis' settings
+/// @param parameters objects that Ratis passes to the transport
+public record Transport(RaftProperties properties, Parameters parameters) {
+
+    /// The transport of a standalone member, which opens no port.
+    public static Transport solo(Settings settings, Path directory) {
+        return new Transport(RatisConfiguration.solo(settings, directory), new Parameters());
+    }
+
+    /// The transport of a cluster member: Ratis' gRPC server with Concord's peer service added.
+    ///
+    /// @param followers tracks the followers while this member leads
+    /// @param addresses the addresses of the other members
+    /// @param tls the TLS configuration, or null for plaintext
+    public static Transport grpc(
+            Settings settings,
+            Path directory,
+            PeerService service,
+            Followers followers,
+            Addresses addresses,
+            Surroundings.Wire wire,
+            @Nullable GrpcTlsConfig tls) {
+        String node = settings.get(Settings.NODE_ID);
+        Parameters parameters = new Parameters();
+        GrpcTransport.use(parameters, followers, addresses);
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (builder, _) -> {
+                    builder.addService(service.definition());
+                    builder.intercept(
+                            new SerializingInterceptor()); // the first is closest to Ratis
+                    builder.intercept(new VoteRequestInterceptor(followers::standsForElection));
+                    builder.intercept(new RecipientInterceptor(node));
+                    if (!wire.equals(Surroundings.Wire.OPEN)) {
+                        builder.intercept(new WireInterceptor(node, wire));
+                    }
+                    return builder;
+                });
+        if (tls != null) {
+            GrpcConfigKeys.TLS.setConf(parameters, tls);
+        }
+        return new Transport(RatisConfiguration.cluster(settings, directory), parameters);
+    }
+}

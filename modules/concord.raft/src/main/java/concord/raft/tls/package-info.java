@@ -1,0 +1,2 @@
+/// Mutual TLS between members.
+package concord.raft.tls;

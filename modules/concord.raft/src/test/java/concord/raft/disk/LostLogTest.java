@@ -1,0 +1,136 @@
+package concord.raft.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Value;
+import concord.raft.Durable;
+import concord.raft.config.RaftSettings;
+import concord.raft.form.ClusterId;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.testkit.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member that has lost its log, and only that: a volume that is not mounted, half a directory
+/// that was restored. What it had acknowledged is gone, so it must not vote.
+class LostLogTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void refuses_to_start() throws IOException {
+        Durable member = new Durable(directory);
+        try (Concord concord = member.open()) {
+            concord.store().put("a", Value.of(1));
+        }
+        delete(directory.resolve("raft"));
+        var refused = assertThrows(ConcordException.OpenFailed.class, member::open);
+        assertTrue(refused.toString().contains("is missing"), refused::toString);
+        assertTrue(refused.toString().contains("concord cluster remove"), refused::toString);
+    }
+
+    @Test
+    void refuses_to_start_without_its_segments() throws IOException {
+        Durable member = new Durable(directory);
+        try (Concord concord = member.open()) {
+            concord.store().put("a", Value.of(1));
+        }
+        Files.delete(member.openSegment());
+        var refused = assertThrows(ConcordException.OpenFailed.class, member::open);
+        assertTrue(refused.toString().contains("is missing"), refused::toString);
+    }
+
+    /// Ratis would take the group for one that was never formatted, and delete the snapshots.
+    @Test
+    void refuses_to_start_without_its_vote_and_keeps_its_snapshots() throws IOException {
+        Durable member = new Durable(directory).with(RaftSettings.SNAPSHOT_LOG_BYTES, 1L << 20);
+        try (Concord concord = member.open()) {
+            Durable.fill(concord.store(), "k", 20, 100_000);
+        }
+        int snapshots = Durable.list(member.snapshots()).size();
+        delete(member.log());
+        assertThrows(ConcordException.OpenFailed.class, member::open);
+        assertEquals(snapshots, Durable.list(member.snapshots()).size());
+    }
+
+    /// With the first part of a snapshot Ratis keeps who the members are, as if it had applied
+    /// that.
+    @Test
+    void is_not_what_a_new_member_has_whose_first_snapshot_came_by_half() throws IOException {
+        ClusterId cluster = ClusterId.random();
+        try (DataDirectory data = DataDirectory.open(directory, "n4", "test")) {
+            GroupFiles files = new GroupFiles(data, cluster);
+            files.prepare(List.of());
+            Path group = data.group(cluster);
+            try (var storage = StoredMembership.storage(group, RaftStorage.StartupOption.RECOVER)) {
+                Peer leader = new Peer("n1", Endpoint.parse("leader", "127.0.0.1:21000"));
+                StoredMembership.write(storage, List.of(leader), TermIndex.valueOf(1, 7));
+            }
+            Path part = Files.createDirectories(group.resolve("tmp/snapshot-1"));
+            Files.writeString(part.resolve("snapshot.1_9"), "half");
+
+            files.requireAll();
+
+            new ReceivedSnapshots(group).deleteAll();
+            files.requireAll();
+        }
+    }
+
+    /// One of three is down, and the write is on the other two. One of those loses its log, and
+    /// meets the one that was down before the other is back.
+    @Test
+    void does_not_make_the_others_forget_a_write() throws IOException {
+        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+            cluster.awaitLeader().store().put("old", Value.of(1));
+            cluster.awaitApplied();
+            cluster.stop("n3");
+            cluster.awaitLeader().store().put("key", Value.of(1));
+            cluster.stop("n2");
+            cluster.stop("n1");
+            delete(cluster.directory("n2").resolve("raft"));
+            assertThrows(ConcordException.OpenFailed.class, () -> cluster.restart("n2"));
+
+            // Nothing in a directory of an earlier release says that there was a log.
+            forgetTheGroup(cluster.directory("n2").resolve("format"));
+            CompletableFuture<?> lost = CompletableFuture.runAsync(() -> cluster.restart("n2"));
+            cluster.restart("n3");
+            lost.join();
+            assertEquals(Optional.empty(), cluster.leader());
+
+            cluster.restart("n1");
+            assertTrue(read(cluster).isPresent());
+        }
+    }
+
+    private static void forgetTheGroup(Path format) throws IOException {
+        Files.write(
+                format,
+                Files.readAllLines(format).stream()
+                        .filter(line -> !line.startsWith("group="))
+                        .toList());
+    }
+
+    private static Optional<?> read(TestCluster cluster) {
+        return cluster.awaitLeader().store().reading(Consistency.STRONG).get("key");
+    }
+
+    private static void delete(Path directory) throws IOException {
+        for (Path each : DataDirectory.tree(directory).reversed()) {
+            Files.delete(each);
+        }
+    }
+}

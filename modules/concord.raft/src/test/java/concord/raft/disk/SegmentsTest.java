@@ -1,0 +1,56 @@
+package concord.raft.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import concord.core.ConcordException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// How much of a log can go when there is a snapshot.
+class SegmentsTest {
+
+    private static final int BYTES = 100;
+
+    @TempDir Path directory;
+
+    private Segments log(String... names) throws IOException {
+        for (String name : names) {
+            Files.write(directory.resolve(name), new byte[BYTES]);
+        }
+        return Segments.in(directory);
+    }
+
+    @Test
+    void whole_files_that_the_snapshot_has_can_go() throws IOException {
+        Segments log = log("log_0-9", "log_10-19", "log_20-29", "log_inprogress_30");
+        assertEquals(-1, log.purgeIndex(8, 0));
+        assertEquals(9, log.purgeIndex(9, 0));
+        assertEquals(19, log.purgeIndex(25, 0));
+        assertEquals(29, log.purgeIndex(40, 0));
+    }
+
+    @Test
+    void the_newest_stay_for_followers() throws IOException {
+        Segments log = log("log_0-9", "log_10-19", "log_20-29", "log_inprogress_30");
+        assertEquals(29, log.purgeIndex(40, BYTES));
+        assertEquals(19, log.purgeIndex(40, 2 * BYTES));
+        assertEquals(9, log.purgeIndex(40, BYTES + 1 + BYTES));
+        assertEquals(9, log.purgeIndex(40, 3 * BYTES));
+        assertEquals(-1, log.purgeIndex(40, 4 * BYTES));
+    }
+
+    /// Ratis would refuse a log with a gap.
+    @Test
+    void what_a_crash_has_left_before_a_snapshot_goes() throws IOException {
+        Segments log = log("log_0-9", "log_41-49", "log_inprogress_50");
+        assertEquals(9, log.purgeIndex(40, 3 * BYTES));
+        log.delete(9);
+        Segments.in(directory).requireFrom(40);
+        assertThrows(
+                ConcordException.OpenFailed.class, () -> Segments.in(directory).requireFrom(39));
+    }
+}

@@ -1,0 +1,151 @@
+package concord.raft.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.raft.Durable;
+import concord.raft.config.RaftSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.util.MD5FileUtil;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member whose log was cut needs its snapshot, whatever has become of the files beside it.
+class SnapshotFilesTest {
+
+    private static final int KEYS = 4;
+    private static int values;
+
+    @TempDir private static Path original;
+    @TempDir Path directory;
+    private Durable member = member(Path.of("unused"));
+
+    private static Durable member(Path directory) {
+        return new Durable(directory)
+                .with(RaftSettings.SNAPSHOT_LOG_BYTES, 6L << 20)
+                .with(Settings.HISTORY_MAX_BYTES, 1L << 20);
+    }
+
+    @BeforeAll
+    static void write_more_than_the_log_keeps() {
+        Durable member = member(original);
+        try (Concord concord = member.open()) {
+            Durable.await(() -> {
+                Durable.fill(concord.store(), "key", KEYS, 1 << 20);
+                values += KEYS;
+                return !hasFirstEntry(member);
+            });
+        }
+    }
+
+    @BeforeEach
+    void copy() throws IOException {
+        for (Path path : DataDirectory.tree(original)) {
+            if (!path.equals(original)) {
+                Files.copy(path, directory.resolve(original.relativize(path)));
+            }
+        }
+        member = member(directory);
+    }
+
+    private static boolean hasFirstEntry(Durable member) {
+        return Durable.list(member.log()).stream()
+                .anyMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
+    }
+
+    private List<Path> sums() {
+        return Durable.list(member.snapshots()).stream()
+                .filter(file -> file.toString().endsWith(".md5"))
+                .toList();
+    }
+
+    private void assertOpensWhole() throws IOException {
+        try (Concord concord = member.open()) {
+            assertEquals(KEYS, concord.status().keys());
+            assertEquals(values, concord.status().revision());
+        }
+        Path newest = SnapshotFiles.in(member.snapshots()).getFirst().path();
+        assertNotNull(MD5FileUtil.readStoredMd5ForFile(newest.toFile()));
+        MD5FileUtil.verifySavedMD5(newest.toFile(), MD5FileUtil.computeMd5ForFile(newest.toFile()));
+    }
+
+    @Test
+    void opens_with_sums_that_cannot_be_read() throws IOException {
+        for (Path sum : sums()) {
+            Files.writeString(sum, "X" + Files.readString(sum).substring(1));
+        }
+        assertOpensWhole();
+    }
+
+    @Test
+    void opens_without_sums() throws IOException {
+        for (Path sum : sums()) {
+            Files.delete(sum);
+        }
+        assertOpensWhole();
+    }
+
+    /// A sum is written before its snapshot. Ratis cleans up when it likes, and deletes those
+    /// without one.
+    @Test
+    void a_clean_up_leaves_the_sum_of_a_snapshot_that_is_being_written() throws IOException {
+        Path group = directory.resolve("group");
+        try (var storage = StoredMembership.storage(group, RaftStorage.StartupOption.FORMAT)) {
+            SnapshotFiles snapshots = new SnapshotFiles();
+            snapshots.init(storage);
+            Path sum = Files.writeString(group.resolve("sm/snapshot.1_100.md5"), "sum");
+            snapshots.cleanupOldSnapshots(
+                    new SnapshotRetentionPolicy() {
+                        @Override
+                        public int getNumSnapshotsRetained() {
+                            return 1;
+                        }
+                    });
+            assertTrue(Files.exists(sum));
+        }
+    }
+
+    /// Ratis would wait for the entries between for ever.
+    @Test
+    void refuses_a_log_that_does_not_go_on_where_the_state_is() throws IOException {
+        for (Path file : Durable.list(member.snapshots())) {
+            Files.delete(file);
+        }
+        var refused = assertThrows(ConcordException.OpenFailed.class, member::open);
+        assertTrue(refused.toString().contains("begins with entry"), refused::toString);
+    }
+
+    /// A crash between the two steps by which a received snapshot takes the place of the state.
+    @Test
+    void opens_with_snapshots_that_were_moved_aside() throws IOException {
+        Path snapshots = member.snapshots();
+        Path aside = snapshots.resolveSibling("sm.tmp20260101-000000_000");
+        Files.move(snapshots, aside);
+        assertOpensWhole();
+        assertFalse(Files.exists(aside));
+    }
+
+    /// A crash after them.
+    @Test
+    void deletes_those_that_were_moved_aside_when_others_have_taken_their_place()
+            throws IOException {
+        Path aside = member.snapshots().resolveSibling("sm.tmp20260101-000000_000");
+        Files.createDirectories(aside);
+        Files.writeString(aside.resolve("snapshot.1_1"), "old");
+        assertOpensWhole();
+        assertFalse(Files.exists(aside));
+    }
+}
