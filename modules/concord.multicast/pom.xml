@@ -14,10 +14,18 @@
   <name>Concord multicast discovery</name>
   <description>Discovery of members on a local network by signed multicast</description>
 
+  <properties>
+    <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=${project.basedir}/../concord.raft/src/test/resources/logging.properties</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-raft</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -26,6 +34,16 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

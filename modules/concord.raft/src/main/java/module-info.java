@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @provides concord.core.spi.EngineProvider the engine
 @NullMarked
+@SuppressWarnings("module") // concord.multicast is compiled later
 module concord.raft {
     requires concord.core;
     requires concord.tls; // the certificates of members
@@ -19,6 +20,12 @@ module concord.raft {
             org.apache.ratis; // Ratis instantiates a transport by class name
     exports concord.raft.solo to
             org.apache.ratis; // the same
+    exports concord.raft.discovery to
+            concord.multicast; // the service that it provides
+    exports concord.raft.peer to
+            concord.multicast; // member addresses
+
+    uses concord.raft.discovery.MulticastProvider;
 
     provides concord.core.spi.EngineProvider with
             concord.raft.RaftEngineProvider;

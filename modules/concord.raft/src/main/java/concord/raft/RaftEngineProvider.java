@@ -8,6 +8,7 @@ import concord.core.spi.EngineProvider;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.raft.config.NetworkSettings;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.form.Capabilities;
@@ -37,6 +38,7 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public Engine open(
             Settings settings, Machine machine, Observer observer, Surroundings surroundings) {
+        NetworkSettings.requireDiscoveryModule(settings);
         DataDirectory directory =
                 DataDirectory.open(
                         settings.get(Settings.DATA_DIR),

@@ -166,7 +166,7 @@ class BackupClusterTest {
                 .toList();
     }
 
-    /// The file of a backup of so many values that nothing makes smaller.
+    /// A backup file with the given number of incompressible values.
     private byte[] large(int values) {
         SplittableRandom random = new SplittableRandom(1);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -286,7 +286,7 @@ class BackupClusterTest {
             assertThrows(
                     ConcordException.ConditionFailed.class,
                     () -> leader.backups().restore(new ByteArrayInputStream(file)));
-            // Log time begins anew with the wall clock where all have stopped.
+            // After all members have stopped, log time restarts from the wall clock.
             cluster.ids().forEach(id -> cluster.clocks().offset(id, Duration.ofMinutes(2)));
             cluster.ids().stream().filter(cluster::isRunning).forEach(cluster::stop);
             cluster.restartAll();

@@ -16,12 +16,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Members whose wall clocks are hours apart: a life lasts as long as it was given, whoever leads.
+/// A TTL is honoured under any leader, even if wall clocks are hours apart.
 class ClusterClocksTest {
 
     private static final Duration LIFE = Duration.ofSeconds(4);
 
-    /// So that only those are elected whom the test names, also on a busy machine.
+    /// Only the members that the test chooses are elected, even on a busy machine.
     private static final Duration CALM = Duration.ofSeconds(3);
 
     @TempDir Path directory;
@@ -79,8 +79,8 @@ class ClusterClocksTest {
         }
     }
 
-    /// Only n3 knows what time it is when the others are back, and it cannot lead: it was cut off
-    /// from what they have written last.
+    /// Only n3 knows the log time when the others return, and it cannot lead because it missed
+    /// their last writes.
     @Test
     void aMemberThatLeadsBeforeItHasHeardOfALeaderAsksWhoWasUp() {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who belongs to a cluster, and who is told that he does not.
+/// Members that do not belong to a cluster are rejected.
 class ClusterIdentityTest {
 
     @TempDir Path directory;

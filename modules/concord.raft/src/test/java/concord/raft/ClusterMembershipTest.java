@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Members come and go while others write.
 class ClusterMembershipTest {
 
-    /// So that nobody is elected between a call and its answer because the machine is busy.
+    /// Keeps a busy machine from causing an election during a call.
     private static final Duration CALM = Duration.ofSeconds(3);
 
     private static final Map<String, String> CALMLY = Map.of("raft.election-timeout", "3s");

@@ -20,8 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// A durable member in a directory, opened and closed as a test likes, with all that happened to
-/// it.
+/// A durable member that a test opens and closes, with its recorded events.
 public final class Durable {
 
     private final Settings settings;

@@ -27,7 +27,7 @@ final class Engines implements AutoCloseable {
     private final Map<String, Engine> engines = new TreeMap<>();
     private final Map<String, Tally> machines = new TreeMap<>();
 
-    /// @param settings what is set for single members
+    /// @param settings overrides for individual members
     Engines(Path directory, int members, Map<String, Map<String, String>> settings) {
         this.directory = directory;
         this.settings = settings;

@@ -103,7 +103,7 @@ class FailStopTest {
         }
     }
 
-    /// Ratis' log worker meets what it does not expect, and ends without telling anybody.
+    /// Ratis' log worker hits an unexpected error and dies silently.
     @Test
     void aRaftThatEndsByItselfStopsTheMember() throws IOException {
         Durable member = new Durable(directory);

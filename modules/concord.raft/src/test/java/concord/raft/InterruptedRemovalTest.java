@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Another leader finishes what the one before has begun.
+/// A new leader completes a removal that its predecessor started.
 class InterruptedRemovalTest {
 
     @TempDir Path directory;
 
-    /// The member that stays gets the first half of the removal, and is not heard saying so.
+    /// The remaining member receives the first half of the removal, but its reply is lost.
     @Test
     @Timeout(60)
     void aMemberWhoseRemovalAnotherLeaderFinishesCanBeAddedAgain() {
@@ -62,7 +62,7 @@ class InterruptedRemovalTest {
         try {
             members.remove(id);
         } catch (ConcordException e) {
-            // the leader that was asked leads no more
+            // that member is no longer the leader
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a member accepts its log carries, and can read again.
+/// Every accepted proposal fits in the log and can be read back.
 class LargeProposalsTest {
 
     private static final int MIB = 1 << 20;
@@ -169,7 +169,7 @@ class LargeProposalsTest {
                         !file.toString().endsWith(".tmp") && file.toFile().length() > 5 * MIB);
     }
 
-    /// Random, so that nothing makes it smaller.
+    /// Random, so that it does not compress.
     private Value value(int bytes) {
         byte[] content = new byte[bytes];
         random.nextBytes(content);

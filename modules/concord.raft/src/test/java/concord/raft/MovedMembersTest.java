@@ -28,7 +28,7 @@ class MovedMembersTest {
 
     @TempDir Path directory;
 
-    /// Those that run are not told by their settings.
+    /// The settings of the running members still have the old address.
     @Test
     void aMemberThatHasMovedIsFoundAndMayLead() {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
@@ -45,7 +45,7 @@ class MovedMembersTest {
         }
     }
 
-    /// Nobody leads then who could change the configuration.
+    /// Then there is no leader to change the configuration.
     @Test
     void allMoveAtOnce() {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
@@ -58,7 +58,7 @@ class MovedMembersTest {
         }
     }
 
-    /// What is sent to a member must not be taken, nor counted, by the one that has its place.
+    /// A member at another's old address must neither accept nor acknowledge its entries.
     @Test
     void membersHaveEachOthersPlace() {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {

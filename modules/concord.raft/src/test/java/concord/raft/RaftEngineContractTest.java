@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The durable engine as a cluster of one, held against the contract of every engine with a disk.
+/// Runs the durable engine contract against a standalone member.
 @Execution(ExecutionMode.CONCURRENT)
 class RaftEngineContractTest extends DurableEngineContract {
 

@@ -5,7 +5,7 @@ import java.util.ResourceBundle;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// A log whose lines a test reads: `WARNING what was said`.
+/// A logger that records its lines as `LEVEL message`.
 public final class RecordedLog implements System.Logger {
 
     private final List<String> lines = new CopyOnWriteArrayList<>();

@@ -22,8 +22,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A recovery is refused while something speaks against it, and a crash in one leaves all or
-/// nothing.
+/// Recovery is rejected while a safety check fails, and is atomic under a crash.
 class RecoverRefusedTest {
 
     private static final Set<String> LOST = Set.of("n2", "n3");
@@ -65,7 +64,7 @@ class RecoverRefusedTest {
                 assertTrue(silent.contains("a process listens at "), silent);
             }
 
-            // After all those refusals it is what it was.
+            // The rejected attempts changed nothing.
             assertEquals(old, cluster.restart("n1").cluster().identity().id());
             cluster.restartAll();
             assertEquals(
@@ -86,12 +85,12 @@ class RecoverRefusedTest {
             List.of("n1", "n2", "n3").forEach(cluster::stop);
             Settings settings = RecoverTest.settings(cluster, "n1", false);
             Path data = cluster.directory("n1");
-            // A crash before the step that decides: what was written is thrown away.
+            // A crash before the commit point discards the new group.
             Files.createDirectories(data.resolve("recovering/" + ClusterId.random() + "/current"));
 
             var made = Concord.recover(settings, LOST);
             assertFalse(Files.exists(data.resolve("recovering")));
-            // A crash after the step that decides, before anything was moved.
+            // A crash after the commit point, before anything was moved.
             Files.createDirectories(data.resolve("recovering"));
             Files.move(
                     data.resolve("raft").resolve(made.newCluster()),

@@ -54,8 +54,8 @@ class SmallestLimitTest {
         }
     }
 
-    /// The engine is asked for what core would refuse: so it is when a member has not heard of the
-    /// others' limits yet.
+    /// Proposes an entry that core would reject, like a member that does not know the others'
+    /// limits yet.
     @Test
     void whatGetsThroughIsRefusedByTheLeaderOnceAndTheMemberGoesOn() {
         Map<String, String> small = Map.of(LIMIT, "1MiB", "raft.election-timeout", "2s");

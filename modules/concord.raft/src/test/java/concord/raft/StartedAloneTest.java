@@ -94,7 +94,7 @@ class StartedAloneTest {
         assertRefused("n2", settings());
     }
 
-    /// As after a recovery: what was agreed on is of a cluster that is no more.
+    /// As after a recovery: the stored agreement belongs to a cluster that no longer exists.
     @Test
     void anAgreementOnAnotherClusterDoesNotCount() throws IOException {
         leave(

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A machine of a test, which counts. It reads commands up to some format, and the images of newer
-/// formats say more.
+/// A counting state machine. It reads commands up to a given format, and its snapshots contain more
+/// in newer formats.
 final class Tally implements Machine {
 
     private final int newest;

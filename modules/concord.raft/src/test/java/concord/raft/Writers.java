@@ -101,7 +101,7 @@ final class Writers implements AutoCloseable {
         Durable.await(() -> acknowledged.get() >= aim || failure != null);
     }
 
-    /// Ends the writers and holds the store of every member against what they know.
+    /// Stops the writers and checks every member's store against their records.
     void stopAndCheck(TestCluster cluster) {
         close();
         if (failure != null) {

@@ -5,7 +5,7 @@ import concord.core.Settings;
 import concord.core.spi.Surroundings;
 import concord.raft.discovery.Discovery;
 import concord.raft.discovery.DnsDiscovery;
-import concord.raft.discovery.MulticastDiscovery;
+import concord.raft.discovery.MulticastProvider;
 import concord.raft.discovery.StaticDiscovery;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.MemberList;
@@ -40,6 +40,13 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         return isAlone(settings)
                 ? 0
                 : Math.min(KEPT_LOG_MAX_BYTES, settings.get(RaftSettings.SNAPSHOT_LOG_BYTES) / 4);
+    }
+
+    /// Fails if the selected discovery needs a module that is missing.
+    public static void requireDiscoveryModule(Settings settings) {
+        if (settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.MULTICAST) {
+            var _ = MulticastProvider.load();
+        }
     }
 
     public static NetworkSettings of(Settings settings) {
@@ -110,12 +117,13 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                 yield DnsDiscovery.of(dnsName, settings.get(RaftSettings.PORT));
             }
             case MULTICAST ->
-                    MulticastDiscovery.open(
-                            settings.get(RaftSettings.MULTICAST_GROUP),
-                            settings.get(Settings.CLUSTER_NAME),
-                            self,
-                            settings.get(RaftSettings.SECRET),
-                            surroundings);
+                    MulticastProvider.load()
+                            .open(
+                                    settings.get(RaftSettings.MULTICAST_GROUP),
+                                    settings.get(Settings.CLUSTER_NAME),
+                                    self,
+                                    settings.get(RaftSettings.SECRET),
+                                    surroundings);
         };
     }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/// Log time goes on with what passes, whatever wall clocks say.
+/// Log time follows elapsed time, regardless of wall clocks.
 class LogClockTest {
 
     private static final Instant START = Instant.ofEpochMilli(1_000_000_000);

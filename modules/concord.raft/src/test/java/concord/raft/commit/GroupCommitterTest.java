@@ -19,8 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// How proposals become batches, and what happens when too much waits. The line is a list that the
-/// test moves on by hand.
+/// Batching and backpressure. The connection is a list that the test advances manually.
 class GroupCommitterTest {
 
     private static final String NODE = "n1";
@@ -236,7 +235,7 @@ class GroupCommitterTest {
                 .toList();
     }
 
-    /// A proposal that is a text, with ten seconds to live.
+    /// A text proposal with a timeout of ten seconds.
     private static final class Words implements Proposal {
         private final byte[] text;
         private final boolean addsData;

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// When a heap counts as full, and what is refused then.
+/// The thresholds of a full heap and the requests that it rejects.
 class HeapGuardTest {
 
     private final List<Batch> line = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of batches when the way to the leader breaks: they go out again, as what they were.
+/// Batches are resent unchanged when the route to the leader fails.
 class ResendTest {
 
     private static final String NODE = "n1";
@@ -228,7 +228,7 @@ class ResendTest {
         assertEquals(1, late.written, "a batch of which all are over is dropped as it is");
     }
 
-    /// A proposal that is a text, with ten seconds to live unless it has more.
+    /// A text proposal with a default timeout of ten seconds.
     private static final class Words implements Proposal {
         private final byte[] text;
         private final Duration life;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// When a line to the leader is taken for lost.
+/// The stall timeout and reconnect delay of the route to the leader.
 class RouteBackoffTest {
 
     private final RouteBackoff backoff = new RouteBackoff();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a crash leaves is repaired and told; what a disk loses is refused with instructions.
+/// A torn write is repaired and reported; corruption is rejected with instructions.
 class DamagedLogTest {
 
     @TempDir Path directory;
@@ -144,7 +144,7 @@ class DamagedLogTest {
 
     @Test
     void aDamagedSnapshotRefusesToStart(@TempDir Path other) throws IOException {
-        // What is left after the snapshot is too little for a second one at the end.
+        // The log after the snapshot is too small to trigger another one on close.
         Durable large = new Durable(other).with(RaftSettings.SNAPSHOT_LOG_BYTES, 6L << 20);
         try (Concord concord = large.open()) {
             Durable.fill(concord.store(), "large", 8, 1 << 20);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A full disk is an answer: writes fail, nothing acknowledged is lost. On a real file system of 48
-/// MB in memory, which needs root to mount.
+/// On a full disk writes fail cleanly and nothing acknowledged is lost. Uses a real 48 MB in-memory
+/// file system, which needs root to mount.
 class FullDiskTest {
 
     private static final int DISK_MB = 48;

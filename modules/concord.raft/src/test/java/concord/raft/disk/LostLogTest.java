@@ -25,8 +25,8 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member that has lost its log, and only that: a volume that is not mounted, half a directory
-/// that was restored. What it had acknowledged is gone, so it must not vote.
+/// A member that has lost only its log, through an unmounted volume or a partial restore, must not
+/// vote: its acknowledged entries are gone.
 class LostLogTest {
 
     @TempDir Path directory;
@@ -67,8 +67,7 @@ class LostLogTest {
         assertEquals(snapshots, Durable.list(member.snapshots()).size());
     }
 
-    /// With the first part of a snapshot Ratis keeps who the members are, as if it had applied
-    /// that.
+    /// Ratis stores the membership with the first snapshot chunk, as if it had been applied.
     @Test
     void is_not_what_a_new_member_has_whose_first_snapshot_came_by_half() throws IOException {
         ClusterId cluster = ClusterId.random();

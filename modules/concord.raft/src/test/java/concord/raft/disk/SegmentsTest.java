@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How much of a log can go when there is a snapshot.
+/// The part of the log that a snapshot allows to be purged.
 class SegmentsTest {
 
     private static final int BYTES = 100;

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is left of snapshots that were sent by half.
+/// Cleanup of partially received snapshots.
 class SnapshotLeftoversTest {
 
     @TempDir Path directory;

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Snapshots come by the bytes of the log, and the log behind them goes.
+/// Log size triggers snapshots, and the log that they cover is purged.
 class SnapshotsTest {
 
     @TempDir Path directory;

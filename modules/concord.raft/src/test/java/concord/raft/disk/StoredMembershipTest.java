@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who has formed a group is written into one that has not begun, and into no other.
+/// The initial members are stored only in a group that has not started.
 class StoredMembershipTest {
 
     private static final List<Peer> FOUNDERS =
@@ -93,7 +93,7 @@ class StoredMembershipTest {
         assertEquals(List.of(), kept());
     }
 
-    /// Ratis itself would take the group for one of nobody and say so in its log alone.
+    /// Ratis itself would treat the group as empty and only log the problem.
     @Test
     void aMemberWithSuchAFileDoesNotOpen() throws IOException {
         Durable member = new Durable(directory.resolve("member"));

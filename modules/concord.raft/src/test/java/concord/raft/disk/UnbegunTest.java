@@ -48,7 +48,7 @@ class UnbegunTest {
         }
     }
 
-    /// What is left of a member then.
+    /// The files that such a member leaves.
     private static void leaveTheVote(Path member) throws IOException {
         try (Stream<Path> files = Files.walk(member.resolve("raft"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -86,7 +86,7 @@ class FormationTest {
                 && step.path("cluster").asText().equals(PROPOSED);
     }
 
-    /// What n2 answers.
+    /// The reply of n2.
     private Server serve() throws IOException {
         Introduction introduction = new Introduction("n2", "test", FORMED, "", List.of(n2, n3), 10);
         PeerService.Handler answers =

@@ -16,7 +16,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.junit.jupiter.api.Test;
 
-/// Member n3 looks whether it was removed.
+/// Member n3 checks whether it was removed.
 class RemovalTest {
 
     private static final String CLUSTER = "02511d47-d67c-49a3-9011-abb3109a44c1";

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// When entries on their way to a follower count as lost, and when they are enough.
+/// The timeout and window size for entries in flight to a follower.
 final class InFlightAppendsTest {
 
     private final InFlightAppends inFlight = new InFlightAppends();

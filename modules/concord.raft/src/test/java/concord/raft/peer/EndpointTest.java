@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// An address has one text, and what is no address is refused with the setting that has it.
+/// Addresses have one canonical form, and errors name the offending setting.
 class EndpointTest {
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Who waits until the log is applied up to an index.
+/// Waiting for the log to be applied up to an index.
 class AppliedIndexTest {
 
     private final AppliedIndex applied = new AppliedIndex(Runnable::run);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// Who asks while a question is under way has to wait for the next one, and shares it.
+/// Callers that arrive during a request wait for the next one and share it.
 class RequestCoalescerTest {
 
     private final List<CompletableFuture<Long>> asked = new ArrayList<>();

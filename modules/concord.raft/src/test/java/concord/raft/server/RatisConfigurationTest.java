@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Whatever `limits.value-max-bytes` is, everything that goes through Ratis fits into its limits.
 class RatisConfigurationTest {
 
-    /// What Ratis and its transport put around an entry or a part of a snapshot, at most.
+    /// An upper bound on the framing that Ratis and gRPC add to an entry or snapshot chunk.
     private static final int AROUND = 1 << 20;
 
     private final RaftProperties usual =

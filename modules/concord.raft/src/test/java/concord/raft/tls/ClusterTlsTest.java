@@ -36,7 +36,7 @@ class ClusterTlsTest {
     void membersOfOneAuthorityAreAClusterAndCertificatesAreRenewedWhileItServes()
             throws IOException {
         Authority authority = new Authority("ca");
-        // Nobody is elected between the last call and its answer because the machine is busy.
+        // Keeps a busy machine from causing an election during the last call.
         TestClusterPlan plan = TestCluster.of(3).electionTimeout(Duration.ofSeconds(3));
         for (String id : List.of("n1", "n2", "n3")) {
             write(authority, id).forEach((name, file) -> plan.set(id, name, file));

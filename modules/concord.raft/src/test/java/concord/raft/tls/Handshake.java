@@ -33,12 +33,12 @@ final class Handshake {
         this.server = server;
     }
 
-    /// What a server makes once, for all its connections.
+    /// A server's context, shared by all its connections.
     static SslContext server(GrpcTlsConfig config) {
         return GrpcUtil.buildSslContextForServer(config);
     }
 
-    /// What a client makes once.
+    /// A client's context.
     static SslContext client(GrpcTlsConfig config) {
         return GrpcUtil.buildSslContextForClient(config);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Real handshakes of Ratis' gRPC: who gets in, and what a change of the files does.
+/// Real handshakes of Ratis' gRPC: authentication and certificate reloading.
 class MutualTlsTest {
 
     private static final Authority OURS = new Authority("Concord test");

@@ -1,4 +1,4 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;

@@ -1,4 +1,4 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
-package concord.raft.discovery;
+package concord.multicast;
 
-import static concord.raft.discovery.ReplayGuard.Answer.FRESH;
-import static concord.raft.discovery.ReplayGuard.Answer.OUTSIDE_WINDOW;
-import static concord.raft.discovery.ReplayGuard.Answer.REPLAYED;
+import static concord.multicast.ReplayGuard.Answer.FRESH;
+import static concord.multicast.ReplayGuard.Answer.OUTSIDE_WINDOW;
+import static concord.multicast.ReplayGuard.Answer.REPLAYED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// An announcement is let through once, whatever clocks do and however many there are.
+/// An announcement is accepted at most once, regardless of clock changes and volume.
 class ReplayGuardTest {
 
     private static final long NOW = 1_767_225_600_000L;

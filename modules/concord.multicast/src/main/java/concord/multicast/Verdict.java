@@ -1,4 +1,4 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import java.lang.System.Logger.Level;
 

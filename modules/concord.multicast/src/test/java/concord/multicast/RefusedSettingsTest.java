@@ -1,4 +1,4 @@
-package concord.raft;
+package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A member that is not opened listens to nobody any more.
+/// A member whose settings are rejected leaves no multicast listener behind.
 class RefusedSettingsTest {
 
     @TempDir Path directory;
@@ -37,8 +38,10 @@ class RefusedSettingsTest {
         var refused = assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(settings));
 
         assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::toString);
-        Durable.await(() ->
-                Thread.getAllStackTraces().keySet().stream()
-                        .noneMatch(thread -> thread.getName().equals("concord-multicast")));
+        Await.until(
+                "the multicast thread stops",
+                () ->
+                        Thread.getAllStackTraces().keySet().stream()
+                                .noneMatch(thread -> thread.getName().equals("concord-multicast")));
     }
 }

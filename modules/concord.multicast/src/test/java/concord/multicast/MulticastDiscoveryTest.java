@@ -1,4 +1,4 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
-import concord.raft.HandClock;
+import concord.raft.discovery.Discovery;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Members on one machine find each other by multicast, strangers and recordings do not get in.
+/// Members on one machine find each other by multicast; forgeries and replays are rejected.
 class MulticastDiscoveryTest {
 
     private static final String SECRET = "a secret of the test".replace(' ', '-');
@@ -57,7 +57,7 @@ class MulticastDiscoveryTest {
                 await(() -> one.endpoints().contains(TWO));
                 assertFalse(two.endpoints().isEmpty());
             }
-            // Again and again: a copy of what it said last may be read after the first time.
+            // Repeated, because a copy of its last announcement may still arrive.
             await(() -> {
                 clock.pass(DiscoveredMembers.SILENCE.plusNanos(1));
                 return one.endpoints().equals(Set.of(ONE));

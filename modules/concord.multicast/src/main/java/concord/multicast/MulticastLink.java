@@ -1,4 +1,4 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import concord.core.ConcordException;
 import java.io.Closeable;

@@ -1,7 +1,8 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import concord.core.ConcordException;
 import concord.core.spi.Surroundings;
+import concord.raft.discovery.Discovery;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 /// Announcements are signed with `cluster.secret` (HMAC-SHA256) and each is accepted once, within
 /// 30 s of being sent, so an attacker cannot add an endpoint by forgery or replay. They are not
 /// encrypted. A member that is silent for 10 s expires.
-public final class MulticastDiscovery implements Discovery {
+final class MulticastDiscovery implements Discovery {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -75,17 +76,8 @@ public final class MulticastDiscovery implements Discovery {
         this.thread = Thread.ofPlatform().daemon().name("concord-multicast").unstarted(this::run);
     }
 
-    /// Starts announcing this member and listening for others.
-    ///
-    /// @param group `cluster.multicast-group`: a multicast address and a port
-    /// @param cluster `cluster.name`
-    /// @param self this member, at its advertised address
-    /// @param secret `cluster.secret`
-    /// @param surroundings clocks
-    /// @throws ConcordException.InvalidRequest if the secret is missing or the group is not a
-    ///   multicast address
-    /// @throws ConcordException.OpenFailed if this machine does not support multicast
-    public static MulticastDiscovery open(
+    /// Implements [concord.raft.discovery.MulticastProvider#open].
+    static MulticastDiscovery open(
             String group, String cluster, Peer self, String secret, Surroundings surroundings) {
         if (secret.isEmpty()) {
             throw new ConcordException.InvalidRequest(

@@ -1,4 +1,4 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,8 +16,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// The bytes of an announcement: pinned, signed as a whole, and read without harm whatever they
-/// are.
+/// The announcement format is pinned, fully signed, and safe to parse for any input.
 class AnnouncementFormatTest {
 
     private static final Announcement KNOWN =
@@ -30,7 +29,7 @@ class AnnouncementFormatTest {
 
     private final AnnouncementFormat format = new AnnouncementFormat("0123456789abcdef");
 
-    /// A change of the bytes is a new version: members of both must tell each other apart.
+    /// Any change to the bytes needs a new version, so that members can tell the formats apart.
     @Test
     void theBytesArePinned() throws IOException {
         byte[] golden =

@@ -1,15 +1,13 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.raft.HandClock;
-import concord.raft.RecordedLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Refusals are told once a minute, all that were counted, as loud as the worst of them.
+/// Rejections are summarized once a minute, at the highest level among them.
 class RejectionLogTest {
 
     private final HandClock clock = new HandClock();

@@ -1,10 +1,8 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import concord.raft.HandClock;
-import concord.raft.RecordedLog;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.time.Duration;
@@ -15,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// Who is believed: a member of this cluster that knows the secret, once for each announcement.
+/// Only signed announcements for this cluster are accepted, each at most once.
 class AnnouncementReceiverTest {
 
     private static final long OWN_INSTANCE = 1;
@@ -92,7 +90,7 @@ class AnnouncementReceiverTest {
         assertRefused(Verdict.SAME_ID, format.write(from("n1", TWO)));
     }
 
-    /// Announcements with anything done to them but the one thing that takes the secret.
+    /// Announcements tampered with in every way that does not require the secret.
     @Test
     void damagedDatagramsDoNoHarm() {
         long seed = Long.getLong("seed", new SplittableRandom().nextLong(1_000_000));

@@ -1,17 +1,16 @@
-package concord.raft.discovery;
+package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.raft.HandClock;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Who announced itself lately is known, at its newest address.
+/// Recently announced members are known at their newest address.
 class DiscoveredMembersTest {
 
     private final HandClock clock = new HandClock();

@@ -1,0 +1,19 @@
+package concord.multicast;
+
+import concord.core.spi.Surroundings;
+import concord.raft.discovery.Discovery;
+import concord.raft.discovery.MulticastProvider;
+import concord.raft.peer.Peer;
+
+/// Plugs multicast discovery into the Raft engine.
+public final class SignedMulticastProvider implements MulticastProvider {
+
+    /// Called by the service loader.
+    public SignedMulticastProvider() {}
+
+    @Override
+    public Discovery open(
+            String group, String cluster, Peer self, String secret, Surroundings surroundings) {
+        return MulticastDiscovery.open(group, cluster, self, secret, surroundings);
+    }
+}

@@ -1,0 +1,44 @@
+package concord.raft.discovery;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.spi.Surroundings;
+import concord.raft.peer.Peer;
+import java.util.ServiceLoader;
+
+/// The service that the optional module `concord.multicast` provides.
+///
+/// Its settings are declared by the engine, so that a missing module is reported as such and not as
+/// unknown settings.
+public interface MulticastProvider {
+
+    /// Loads the provider from the module path or class path.
+    ///
+    /// @throws ConcordException.OpenFailed if there is none, naming the dependency to add
+    static MulticastProvider load() {
+        return ServiceLoader.load(MulticastProvider.class)
+                .findFirst()
+                .orElseThrow(MulticastProvider::missing);
+    }
+
+    private static ConcordException missing() {
+        return new ConcordException.OpenFailed(
+                "cluster.discovery is multicast, but the module concord.multicast is missing:"
+                        + " add the dependency dev.concord:concord-multicast:"
+                        + Concord.version()
+                        + ", or set cluster.discovery to static or dns");
+    }
+
+    /// Starts announcing this member and listening for others.
+    ///
+    /// @param group `cluster.multicast-group`: a multicast address and a port
+    /// @param cluster `cluster.name`
+    /// @param self this member, at its advertised address
+    /// @param secret `cluster.secret`
+    /// @param surroundings clocks
+    /// @throws ConcordException.InvalidRequest if the secret is missing or the group is not a
+    ///   multicast address
+    /// @throws ConcordException.OpenFailed if this machine does not support multicast
+    Discovery open(
+            String group, String cluster, Peer self, String secret, Surroundings surroundings);
+}
