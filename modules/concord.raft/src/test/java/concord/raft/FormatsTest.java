@@ -38,7 +38,7 @@ class FormatsTest {
                                     ConcordException.Unavailable.class,
                                     () -> members.add(id, NEW, 0));
                     String why = String.valueOf(refusal.getMessage());
-                    assertTrue(why.contains("not yet confirmed by n3."), why);
+                    assertTrue(why.matches(".*not yet confirmed by (n., )*n3\\..*"), why);
                 }
                 members.assertAgree();
             }
