@@ -32,7 +32,7 @@ class RejectionLogTest {
         refusals.report();
         assertEquals(2, log.lines().size());
         String line = log.lines().get(1);
-        assertTrue(line.startsWith("WARNING multicast announcements refused: 59 that are"), line);
+        assertTrue(line.startsWith("WARNING multicast announcements refused: 59 malformed"), line);
         assertTrue(line.contains("; 59 with a wrong signature: is cluster.secret the same"), line);
     }
 
@@ -43,8 +43,8 @@ class RejectionLogTest {
         refusals.report();
         assertEquals(
                 List.of(
-                        "DEBUG multicast announcements refused: 1 of other clusters; 1 that came"
-                                + " before"),
+                        "DEBUG multicast announcements refused: 1 from other clusters; 1 already"
+                                + " received"),
                 log.lines());
     }
 

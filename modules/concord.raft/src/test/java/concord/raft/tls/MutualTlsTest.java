@@ -138,7 +138,7 @@ class MutualTlsTest {
                 new Handshake.Met(Authority.serial(newOne), Authority.serial(newTwo)),
                 Handshake.meet(server, client));
         assertEquals(2, log.lines().size(), log.lines()::toString);
-        assertTrue(log.lines().getFirst().startsWith("INFO the files of raft.tls were read"));
+        assertTrue(log.lines().getFirst().startsWith("INFO the files of raft.tls were reloaded"));
     }
 
     @Test
