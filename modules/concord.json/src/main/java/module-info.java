@@ -1,10 +1,8 @@
 import org.jspecify.annotations.NullMarked;
 
-/// What is asked and answered in JSON: puts, deletes, conditions, ranges and transactions, and what
-/// is said of them when they are wrong; entries and their keys.
+/// The JSON form of requests and results, shared by the HTTP server and the command line.
 ///
-/// The HTTP server reads and writes them, and so does the command line. It is beside core, and not
-/// in it, for an application with a store inside asks in Java.
+/// It is separate from core because an embedded store does not need it.
 @NullMarked
 module concord.json {
     requires com.fasterxml.jackson.core; // texts are read as streams

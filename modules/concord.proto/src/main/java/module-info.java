@@ -1,5 +1,5 @@
-/// What servers and clients have in common: the messages and the methods of gRPC, generated from
-/// `proto/`, and how they stand for values of the store.
+/// The gRPC messages and methods generated from `proto/`, and their conversion to the store's
+/// values. Shared by servers and clients.
 @SuppressWarnings("module") // those that it is open to come later
 module concord.proto {
     requires com.google.common; // in generated stubs

@@ -35,10 +35,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/// Asks servers what is asked of keys.
+/// Sends requests about keys to a server.
 ///
-/// @param remote the servers, as the request sees them
-/// @param names makes the idempotency keys of this client
+/// @param remote the servers, with the options of the request
+/// @param names generates idempotency keys
 record RemoteKeys(Remote remote, Supplier<String> names) {
 
     private static final Parts.Kind<RangeRequest, RangeResponse> RANGE =

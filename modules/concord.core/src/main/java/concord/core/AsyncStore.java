@@ -3,16 +3,15 @@ package concord.core;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// The store for pipelining: calls return at once with a future. Writes of one thread take effect
-/// in the order of its calls.
+/// The asynchronous store, for pipelining. Writes from one thread take effect in call order.
 ///
-/// Futures complete on a thread of the engine: a dependent action that blocks there holds up the
-/// answers to others and, soon, their writes. Hand long work, and closing the store, to an executor
+/// Futures complete on an engine thread. A dependent action that blocks there delays other callers'
+/// results and then their writes. Hand long work, and closing the store, to an executor
 /// (`thenApplyAsync`).
 ///
-/// When too much is waiting to be committed a call waits for room, at most the store's time-out, or
-/// fails at once with [ConcordException.Overloaded]: `limits.when-full` chooses. Bad arguments
-/// throw from the call itself.
+/// When the write queue is full, a call either blocks for at most the store's timeout or fails with
+/// [ConcordException.Overloaded], as `limits.when-full` says. Invalid arguments throw from the call
+/// itself.
 public interface AsyncStore {
 
     /// Sets a key.
@@ -23,7 +22,7 @@ public interface AsyncStore {
         return put(Put.of(key, value));
     }
 
-    /// Sets the key of this text to `value`.
+    /// Sets `key` to `value`.
     default CompletableFuture<Written> put(String key, Value value) {
         return put(Put.of(key, value));
     }
@@ -31,7 +30,7 @@ public interface AsyncStore {
     /// The entry of `key`, or empty when it is absent.
     CompletableFuture<Optional<Entry>> get(Key key);
 
-    /// The entry of the key of this text, or empty when it is absent.
+    /// The entry of `key`, or empty when it is absent.
     default CompletableFuture<Optional<Entry>> get(String key) {
         return get(Key.of(key));
     }
@@ -44,12 +43,12 @@ public interface AsyncStore {
         return delete(Delete.of(key));
     }
 
-    /// Removes the key of this text.
+    /// Removes `key`.
     default CompletableFuture<Deleted> delete(String key) {
         return delete(Delete.of(key));
     }
 
-    /// Sets how long a key lives from now on.
+    /// Sets a key's time to live, counted from now.
     CompletableFuture<Touched> touch(Touch request);
 
     /// Executes any write of one key: a [Put], a [Delete] or a [Touch].

@@ -63,7 +63,7 @@ public final class Concord implements AutoCloseable {
         observers.on(new Event.Opened(settings.get(Settings.NODE_ID), taken));
     }
 
-    /// Opens a member. Observers that were made for one that cannot be opened are closed.
+    /// Opens a member, and closes its observers if that fails.
     private static Concord open(
             Settings settings,
             List<Observer> more,
@@ -84,28 +84,28 @@ public final class Concord implements AutoCloseable {
         return open(Settings.defaults());
     }
 
-    /// Opens a durable member with its data in a directory, which is made when it is missing.
+    /// Opens a durable member with its data in a directory, which is created if it is missing.
     public static Concord open(Path directory) {
         return open(Settings.builder().set(Settings.DATA_DIR, directory).build());
     }
 
     /// Opens a durable member.
     ///
-    /// @throws ConcordException.OpenFailed when it cannot be opened, with what to do
+    /// @throws ConcordException.OpenFailed if it cannot be opened
     public static Concord open(Settings settings) {
         return open(settings, List.of());
     }
 
-    /// Opens a durable member that tells more observers what happens to it.
+    /// Opens a durable member with additional observers.
     ///
-    /// @throws ConcordException.OpenFailed when it cannot be opened, with what to do
+    /// @throws ConcordException.OpenFailed if it cannot be opened
     public static Concord open(Settings settings, List<Observer> observers) {
         return open(settings, observers, Surroundings.REAL);
     }
 
-    /// Opens a durable member in surroundings of a test's.
+    /// Opens a durable member with substituted clocks and network, for `concord.testkit`.
     ///
-    /// @throws ConcordException.OpenFailed when it cannot be opened, with what to do
+    /// @throws ConcordException.OpenFailed if it cannot be opened
     public static Concord open(
             Settings settings, List<Observer> observers, Surroundings surroundings) {
         EngineProvider provider = durableEngine();
@@ -127,18 +127,18 @@ public final class Concord implements AutoCloseable {
                                         + " process"));
     }
 
-    /// Makes a new cluster of one member from the data of a member whose cluster has lost its
-    /// majority for good. Neither this member nor any other may run. Opens nothing: open the member
-    /// afterwards, and add others with empty data directories.
+    /// Turns the data of one member into a new cluster of one, after the old cluster has
+    /// permanently lost its majority. All members must be stopped. Open the member afterwards, and
+    /// add others with empty data directories.
     ///
-    /// Writes that were acknowledged by a majority without this member are not in its data and are
-    /// gone; writes that only this member has count.
+    /// Acknowledged writes that never reached this member are lost. Writes that reached only this
+    /// member take effect.
     ///
-    /// @param settings those that the member is opened with
+    /// @param settings the member's usual settings
     /// @param lost the names of all other members of the old cluster
-    /// @throws ConcordException.InvalidRequest when they are not the other members
-    /// @throws ConcordException.ConditionFailed when one of them may still live
-    /// @throws ConcordException.OpenFailed when the data cannot be used, with what to do
+    /// @throws ConcordException.InvalidRequest if these are not the other members
+    /// @throws ConcordException.ConditionFailed if one of them may still be running
+    /// @throws ConcordException.OpenFailed if the data cannot be used
     public static Recovery recover(Settings settings, Set<String> lost) {
         StoreMachine machine = new StoreMachine();
         EngineProvider.Recovered recovered =
@@ -163,12 +163,12 @@ public final class Concord implements AutoCloseable {
         return inMemory(settings, Surroundings.REAL);
     }
 
-    /// Opens a member that keeps everything in memory, in surroundings of a test's.
+    /// Opens an in-memory member with substituted clocks, for `concord.testkit`.
     public static Concord inMemory(Settings settings, Surroundings surroundings) {
         return inMemory(settings, List.of(), surroundings);
     }
 
-    /// Opens a member that keeps everything in memory and tells more observers what happens to it.
+    /// Opens an in-memory member with additional observers.
     public static Concord inMemory(
             Settings settings, List<Observer> observers, Surroundings surroundings) {
         return open(
@@ -180,13 +180,12 @@ public final class Concord implements AutoCloseable {
                         new MemoryEngine(all, machine, observer, surroundings.wallClock()));
     }
 
-    /// Which release this is, such as `0.1.0`; empty where it runs without modules.
+    /// The version of Concord, such as `0.1.0`; empty on the class path.
     public static String version() {
         return Release.version();
     }
 
-    /// The versions of what this build writes: of commands, of snapshots, of the engine's files.
-    /// Bytes of other versions are refused where they are not known.
+    /// The format versions that this build writes, by name. Unknown versions are refused when read.
     public static SortedMap<String, Integer> formats() {
         SortedMap<String, Integer> formats = new TreeMap<>();
         formats.put("backup", BackupFormat.VERSION);
@@ -197,52 +196,49 @@ public final class Concord implements AutoCloseable {
         return formats;
     }
 
-    /// The store. It asks for no token, whatever `auth.enabled` says: that is for those who come
-    /// from outside, and whoever has this object is inside.
+    /// The store, without access checks. `auth.enabled` applies only to network clients.
     public Store store() {
         return store;
     }
 
-    /// The member without restrictions: its store, and what else can be asked of it. The first
-    /// token of a store in memory is made here.
+    /// The whole API, without access checks. Use it to create the first token of an in-memory
+    /// store.
     public Access access() {
         return member.access();
     }
 
-    /// The member as somebody with a token may use it, whatever `auth.enabled` says. A token that
-    /// this member does not know is asked for at the leader first.
+    /// The API restricted to a token's grants, regardless of `auth.enabled`. If the token is
+    /// unknown here, the member first catches up with the leader.
     ///
-    /// @throws ConcordException.Unauthorized when it does not count
+    /// @throws ConcordException.Unauthorized if the token is invalid
     public Access as(String token) {
         return member.as(token);
     }
 
-    /// The member as somebody may use it who comes from outside: without restrictions, or, where
-    /// `auth.enabled` is on, by his token. What a server gives to a request. Refused callers are
-    /// told of as [Event.LoginRefused].
+    /// The API for one network request, restricted to its token's grants if `auth.enabled` is on.
+    /// Rejections are reported as [Event.LoginRefused].
     ///
-    /// @param token what he shows, if anything
-    /// @param arrival which way he comes in, and where from: attempts are counted by address
-    /// @throws ConcordException.Unauthorized when there is no token, or it does not count
-    /// @throws ConcordException.Overloaded when there were too many such attempts, or the token
-    ///   calls more often than `limits.token-rate` allows
+    /// @param token the client's token, if any
+    /// @param arrival the client's protocol and address; failed attempts are counted by address
+    /// @throws ConcordException.Unauthorized if the token is missing or invalid
+    /// @throws ConcordException.Overloaded after too many failed attempts, or if the token exceeds
+    ///   `limits.token-rate`
     public Access admit(Optional<String> token, Arrival arrival) {
         return member.admit(token, arrival);
     }
 
-    /// Who wants to see requests from outside: a server tells it of each. It looks at nothing where
-    /// nobody wants to.
+    /// The observer to which a server reports each network request; a no-op if none is installed.
     public RequestObserver requests() {
         return observers.seeingRequests();
     }
 
-    /// What observers show to those who run the member: a server has these pages beside its own,
-    /// for those who may ask for the status.
+    /// The observers' pages, such as metrics. A server offers them to clients that may read the
+    /// status.
     public List<OperatorPage> pages() {
         return observers.pages();
     }
 
-    /// The members of the cluster, and how they are changed.
+    /// Cluster membership and leadership.
     public Cluster cluster() {
         return cluster;
     }
@@ -252,7 +248,7 @@ public final class Concord implements AutoCloseable {
         return member.access().backups();
     }
 
-    /// What compression has done for values written through this member.
+    /// Compression totals for the values written through this member.
     public CompressionStatistics compression() {
         return member.compression();
     }
@@ -262,28 +258,26 @@ public final class Concord implements AutoCloseable {
         return settings;
     }
 
-    /// What the member knows of itself now.
+    /// The member's current status.
     public Status status() {
         return member.status();
     }
 
-    /// How much memory the store takes with its history, about, in bytes. Whatever else grows in
-    /// this process has to fit beside it.
+    /// The approximate heap size of the store and its history, in bytes.
     public long heldBytes() {
         return member.heldBytes();
     }
 
-    /// What the member measures of itself now. Asks no other member.
+    /// The member's current statistics. No other member is contacted.
     public Vitals vitals() {
         return member.vitals();
     }
 
-    /// Starts the servers that are linked, `concord.web` above all, over this member, as its
-    /// settings say. They end with it.
+    /// Starts the installed servers, such as `concord.web`, with this member's settings. They stop
+    /// when the member is closed.
     ///
-    /// @return where they listen
-    /// @throws ConcordException.OpenFailed when none is linked or one cannot listen, with what to
-    ///   do
+    /// @return the addresses that they listen on
+    /// @throws ConcordException.OpenFailed if no server is installed or one cannot listen
     public synchronized List<String> serve() {
         for (EndpointProvider provider : ServiceLoader.load(EndpointProvider.class)) {
             try {
@@ -304,7 +298,7 @@ public final class Concord implements AutoCloseable {
         return endpoints.stream().map(EndpointProvider.Endpoint::address).toList();
     }
 
-    /// Stops in order: writes that were accepted are finished first. A second call does nothing.
+    /// Finishes the accepted writes and stops the member. Further calls do nothing.
     @Override
     public synchronized void close() {
         if (!closed) {

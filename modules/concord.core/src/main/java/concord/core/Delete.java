@@ -1,10 +1,10 @@
 package concord.core;
 
-/// A removal of one key. Made with [#of]; each refinement is a new request.
+/// Deletes a key. Start with [#of]; each refinement returns a copy.
 ///
 /// @param key the key
-/// @param condition what has to hold for the removal to take effect
-/// @param returnsPrevious whether the answer carries the entry that was removed
+/// @param condition the condition under which the delete takes effect
+/// @param returnsPrevious whether the result includes the previous entry
 public record Delete(Key key, Condition condition, boolean returnsPrevious)
         implements Mutation<Deleted> {
 
@@ -13,20 +13,20 @@ public record Delete(Key key, Condition condition, boolean returnsPrevious)
         return new Delete(key, Condition.ALWAYS, false);
     }
 
-    /// Removes the key of this text.
+    /// Removes `key`.
     public static Delete of(String key) {
         return of(Key.of(key));
     }
 
-    /// The same removal, if a condition holds.
+    /// A copy that takes effect only if the condition holds.
     ///
-    /// @throws ConcordException.InvalidRequest when it has another condition already; a [Txn] can
-    ///   have several
+    /// @throws ConcordException.InvalidRequest if it already has a condition; use a [Txn] for
+    ///   several
     public Delete when(Condition condition) {
         return new Delete(key, SoleCondition.of(this.condition, condition), returnsPrevious);
     }
 
-    /// The same removal, whose answer carries the entry that it removed.
+    /// A copy whose result includes the previous entry.
     public Delete returningPrevious() {
         return new Delete(key, condition, true);
     }

@@ -2,15 +2,15 @@ package concord.core;
 
 import java.util.Optional;
 
-/// The answer to a [Delete].
+/// The result of a [Delete].
 ///
-/// @param outcome whether there was something to remove, and its condition held
-/// @param revision the store's revision after it; unchanged when nothing was removed
-/// @param previous what was there, when that was asked for and there was something
+/// @param outcome whether the key existed and the condition held
+/// @param revision the store's revision after it; unchanged if nothing was deleted
+/// @param previous the previous entry, if there was one and it was requested
 public record Deleted(Outcome outcome, long revision, Optional<Entry> previous)
         implements Mutation.Effect {
 
-    /// Whether there was something, and it was removed.
+    /// Whether the key existed and was deleted.
     public boolean existed() {
         return outcome == Outcome.DONE;
     }

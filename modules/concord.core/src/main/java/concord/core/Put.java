@@ -2,15 +2,15 @@ package concord.core;
 
 import java.time.Duration;
 
-/// A write of one key: its value and its lifetime together, so that a put without a time to live
-/// ends one that the key had. Made with [#of]; each refinement is a new request.
+/// Sets the value and the lifetime of a key. A put without a time to live clears an existing one.
+/// Start with [#of]; each refinement returns a copy.
 ///
 /// @param key the key
 /// @param value its new value
-/// @param lifetime how long it lives
-/// @param condition what has to hold for the write to take effect
-/// @param compression whether the value is deflated on its way; not part of what is replicated
-/// @param returnsPrevious whether the answer carries the entry that was replaced
+/// @param lifetime its time to live or lease
+/// @param condition the condition under which the write takes effect
+/// @param compression whether to deflate the value; this option is not replicated
+/// @param returnsPrevious whether the result includes the previous entry
 public record Put(
         Key key,
         Value value,
@@ -34,49 +34,49 @@ public record Put(
         return new Put(key, value, Lifetime.UNLIMITED, Condition.ALWAYS, Compression.AUTO, false);
     }
 
-    /// Sets the key of this text to `value`.
+    /// Sets `key` to `value`.
     public static Put of(String key, Value value) {
         return of(Key.of(key), value);
     }
 
-    /// The same write of a key that lives this long.
+    /// A copy with a time to live.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not positive, or over
+    /// @throws ConcordException.InvalidRequest if it is not positive or exceeds
     ///   [Lifetime#LONGEST_TTL]
     public Put ttl(Duration ttl) {
         return lifetime(Lifetime.ttl(ttl));
     }
 
-    /// The same write of a key that lives as long as a lease.
+    /// A copy that attaches the key to a lease.
     public Put lease(long id) {
         return lifetime(Lifetime.lease(id));
     }
 
-    /// The same write with this lifetime.
+    /// A copy with this lifetime.
     public Put lifetime(Lifetime lifetime) {
         return new Put(key, value, lifetime, condition, compression, returnsPrevious);
     }
 
-    /// The same write, if a condition holds.
+    /// A copy that takes effect only if the condition holds.
     ///
-    /// @throws ConcordException.InvalidRequest when it has another condition already; a [Txn] can
-    ///   have several
+    /// @throws ConcordException.InvalidRequest if it already has a condition; use a [Txn] for
+    ///   several
     public Put when(Condition condition) {
         Condition only = SoleCondition.of(this.condition, condition);
         return new Put(key, value, lifetime, only, compression, returnsPrevious);
     }
 
-    /// The same write, deflated or not as is asked.
+    /// A copy with this compression.
     public Put compression(Compression wanted) {
         return new Put(key, value, lifetime, condition, wanted, returnsPrevious);
     }
 
-    /// The same write of another value.
+    /// A copy with another value.
     public Put value(Value other) {
         return new Put(key, other, lifetime, condition, compression, returnsPrevious);
     }
 
-    /// The same write, whose answer carries the entry that it replaced.
+    /// A copy whose result includes the previous entry.
     public Put returningPrevious() {
         return new Put(key, value, lifetime, condition, compression, true);
     }

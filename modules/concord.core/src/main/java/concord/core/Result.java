@@ -1,4 +1,4 @@
 package concord.core;
 
-/// The answer to an [Operation].
+/// The result of an [Operation].
 public sealed interface Result permits Mutation.Effect, Got, Page {}

@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 
-/// The key-value store. Calls block until they are answered and are meant for virtual threads as
-/// well as platform threads; [#async()] is the same store for pipelining.
+/// The key-value store. Calls block, on virtual and platform threads alike; use [#async()] for
+/// pipelining.
 ///
-/// A write that returns is durable: a majority of the members has it on disk. Every call throws
-/// [ConcordException] when it fails; arguments are checked before anything is replicated.
+/// A write that returns is durable: a majority of the members has fsynced it. The exception is
+/// [Concord#inMemory()], which has no disk. A failed call throws [ConcordException]. Arguments are
+/// validated before anything is replicated.
 public interface Store {
 
     /// Sets a key.
@@ -26,21 +27,21 @@ public interface Store {
         return put(Put.of(key, value));
     }
 
-    /// Sets the key of this text to `value`.
+    /// Sets `key` to `value`.
     default Written put(String key, Value value) {
         return put(Put.of(key, value));
     }
 
-    /// Sets the key of this text to an object, as [Value#of] makes a value of it.
+    /// Sets `key` to an object, converted by [Value#of].
     ///
-    /// @throws ConcordException.InvalidRequest when Jackson cannot write it
+    /// @throws ConcordException.InvalidRequest if Jackson cannot serialise it
     default Written put(String key, Object object) {
         return put(Put.of(key, Value.of(object)));
     }
 
-    /// The object at the key of this text, by Jackson, or empty when it is absent.
+    /// Reads the value of `key` as an object, or returns empty if the key is absent.
     ///
-    /// @throws ConcordException.InvalidRequest when the value does not fit the type
+    /// @throws ConcordException.InvalidRequest if the value does not fit the type
     default <T> Optional<T> get(String key, Class<T> type) {
         return get(key).map(entry -> entry.value().as(type));
     }
@@ -50,7 +51,7 @@ public interface Store {
         return new PrefixMap<>(this, prefix, Value::of, value -> value.as(type));
     }
 
-    /// The same store for objects that an application writes and reads in its own way.
+    /// A view of this store that converts objects with the application's codec.
     default ObjectStore objects(ObjectCodec codec) {
         return new ObjectStore(this, codec);
     }
@@ -58,12 +59,12 @@ public interface Store {
     /// The entry of `key`, or empty when it is absent.
     Optional<Entry> get(Key key);
 
-    /// The entry of the key of this text, or empty when it is absent.
+    /// The entry of `key`, or empty when it is absent.
     default Optional<Entry> get(String key) {
         return get(Key.of(key));
     }
 
-    /// Removes a key; removing an absent one is no error and changes nothing.
+    /// Deletes a key. Deleting an absent key succeeds and changes nothing.
     Deleted delete(Delete request);
 
     /// Removes `key`.
@@ -71,15 +72,15 @@ public interface Store {
         return delete(Delete.of(key));
     }
 
-    /// Removes the key of this text.
+    /// Removes `key`.
     default Deleted delete(String key) {
         return delete(Delete.of(key));
     }
 
-    /// Sets how long a key lives from now on.
+    /// Sets a key's time to live, counted from now.
     Touched touch(Touch request);
 
-    /// Gives the key of this text this long to live from now on.
+    /// Sets the time to live of `key`, counted from now.
     default Touched touch(String key, Duration ttl) {
         return touch(Touch.of(key, ttl));
     }
@@ -90,25 +91,26 @@ public interface Store {
         return (R) txn(Txn.of(mutation)).results().getFirst();
     }
 
-    /// The entry of `key` as of a past revision, or empty when it was absent then.
+    /// The entry of `key` at a past revision, or empty if it was absent then.
     ///
-    /// @throws ConcordException.Compacted when the revision is no longer kept
-    /// @throws ConcordException.InvalidRequest when it has not happened
+    /// @throws ConcordException.Compacted if the revision is compacted
+    /// @throws ConcordException.InvalidRequest if the revision is in the future
     Optional<Entry> get(Key key, long revision);
 
-    /// The entries of those of the keys that are there, all of one revision, in the order that was
-    /// asked for.
+    /// Reads several keys at one revision, in the given order. Absent keys are left out.
     ///
     /// @throws ConcordException.BatchTooLarge beyond `batch.max`, or 64 MiB of results
     Map<Key, Entry> getAll(Collection<Key> keys);
 
-    /// Executes operations in their order, at one revision; of writes of the same key the last one
-    /// wins. A failed condition or an absent key is the result of that operation alone.
+    /// Executes operations in order, at one revision. The last write of a key wins. A failed
+    /// condition or an absent key affects only its own operation.
     ///
     /// @throws ConcordException.BatchTooLarge beyond `batch.max`, or 64 MiB of results
+    /// @throws ConcordException.ValueTooLarge if one value exceeds `limits.value-max-bytes`
+    /// @throws ConcordException.InvalidRequest if the values exceed it together
     List<Result> bulk(List<? extends Operation> operations);
 
-    /// Executes a transaction.
+    /// Executes a transaction. Each branch has the size limits of [#bulk].
     ///
     /// @throws ConcordException.BatchTooLarge beyond `batch.max` compares or operations, or 64 MiB
     ///   of results
@@ -117,32 +119,32 @@ public interface Store {
     /// A page of a range.
     Page list(Range range);
 
-    /// The entries of a range, all of one revision, read as they are asked for. The stream keeps
-    /// that revision in memory until it is closed: use it in a `try`.
+    /// Streams a range lazily, at one revision. The stream keeps that revision in memory until it
+    /// is closed, so use try-with-resources.
     Stream<Entry> stream(Range range);
 
-    /// How many keys a range has, whatever its limit.
+    /// Counts the keys of a range, ignoring its limit.
     long count(Range range);
 
-    /// A page of what a query finds.
+    /// A page of query results.
     Page query(Query query);
 
-    /// What a query finds, all of one revision, read as it is asked for; without a limit, all of
-    /// it. The stream keeps that revision in memory until it is closed: use it in a `try`. A query
-    /// that uses an index has to put the keys it finds into their order first.
+    /// Streams query results lazily, at one revision. The stream keeps that revision in memory
+    /// until it is closed, so use try-with-resources. A query that uses an index sorts the matching
+    /// keys first.
     Stream<Entry> stream(Query query);
 
-    /// How many entries a query finds, whatever its offset and limit.
+    /// Counts the results of a query, ignoring its offset and limit.
     long count(Query query);
 
-    /// Deletes everything that a query finds, at one revision. Its keys have to be text.
+    /// Deletes all results of a query, at one revision. The keys in the query must be text.
     ///
-    /// @return how many entries there were
-    /// @throws ConcordException.InvalidRequest when the query has an offset, a limit, a cursor or a
+    /// @return the number of entries deleted
+    /// @throws ConcordException.InvalidRequest if the query has an offset, a limit, a cursor or a
     ///   revision
     long deleteWhere(Query query);
 
-    /// How a query finds its entries: with which index, or by looking at which keys.
+    /// The plan of a query: the index that it uses, or the range that it scans.
     Plan explain(Query query);
 
     /// The secondary indexes.
@@ -151,32 +153,32 @@ public interface Store {
     /// The leases.
     Leases leases();
 
-    /// Begins a watch. It has to be closed.
+    /// Opens a watch, which the caller must close.
     ///
-    /// @throws ConcordException.Compacted when it is to begin with a revision that is forgotten
+    /// @throws ConcordException.Compacted if it starts at a compacted revision
     Watcher watch(Watch watch);
 
-    /// A watch for each subscriber, on a virtual thread of its own. Only what is requested is read,
-    /// so demand is the back-pressure; what a watcher would throw ends the subscription.
+    /// A publisher that runs one watch per subscriber, on a virtual thread. Changes are read on
+    /// demand, which provides back-pressure. A failure of the watch ends the subscription.
     Flow.Publisher<Changes> publisher(Watch watch);
 
-    /// Forgets history: revisions before this one can no longer be read or watched.
+    /// Compacts history: revisions before this one can no longer be read or watched.
     ///
-    /// @return the oldest revision that can
-    /// @throws ConcordException.InvalidRequest when it has not happened
+    /// @return the oldest revision that remains
+    /// @throws ConcordException.InvalidRequest if the revision is in the future
     long compact(long revision);
 
-    /// Log time now, by which keys and leases expire.
+    /// The current log time, by which keys and leases expire.
     Instant now();
 
-    /// The same store, whose reads have this consistency instead of `read.consistency`.
+    /// A view whose reads use this consistency instead of `read.consistency`.
     Store reading(Consistency consistency);
 
-    /// The same store, whose calls wait this long instead of `limits.operation-timeout`.
+    /// A view whose calls use this timeout instead of `limits.operation-timeout`.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not positive
+    /// @throws ConcordException.InvalidRequest if it is not positive
     Store timeout(Duration timeout);
 
-    /// The same store without waiting.
+    /// The asynchronous view of this store.
     AsyncStore async();
 }

@@ -2,12 +2,12 @@ package concord.core;
 
 import java.time.Duration;
 
-/// Sets how long a key lives from now on, and nothing else: its value, its version and its
-/// modification revision stay. It may shorten a lifetime, starts one where there was none, and
-/// takes the key out of its lease.
+/// Sets a key's time to live, counted from now, and detaches the key from its lease. The new time
+/// may be shorter, and the key need not have had one. Value, version and modification revision stay
+/// unchanged.
 ///
 /// @param key the key
-/// @param ttl how long from now, in whole milliseconds
+/// @param ttl the time to live, in whole milliseconds
 public record Touch(Key key, Duration ttl) implements Mutation<Touched> {
 
     /// Rounds up to whole milliseconds.
@@ -18,12 +18,12 @@ public record Touch(Key key, Duration ttl) implements Mutation<Touched> {
         ttl = Lifetime.checked(ttl);
     }
 
-    /// Gives `key` this long to live.
+    /// Sets the time to live of `key`.
     public static Touch of(Key key, Duration ttl) {
         return new Touch(key, ttl);
     }
 
-    /// Gives the key of this text this long to live.
+    /// Sets the time to live of `key`.
     public static Touch of(String key, Duration ttl) {
         return of(Key.of(key), ttl);
     }

@@ -1,12 +1,12 @@
 package concord.core;
 
-/// The answer to a [Touch].
+/// The result of a [Touch].
 ///
-/// @param outcome whether there was a key to touch
-/// @param revision the store's revision after it; unchanged when there was none
+/// @param outcome whether the key existed
+/// @param revision the store's revision after it; unchanged if the key was absent
 public record Touched(Outcome outcome, long revision) implements Mutation.Effect {
 
-    /// Whether there was a key to touch.
+    /// Whether the key existed.
     public boolean existed() {
         return outcome == Outcome.DONE;
     }

@@ -3,11 +3,11 @@ package concord.core;
 import java.util.List;
 import java.util.Optional;
 
-/// The answer to a [Txn].
+/// The result of a [Txn].
 ///
 /// @param succeeded whether all compares held
 /// @param revision the store's revision after it
-/// @param results of the operations that were executed, in their order
+/// @param results the results of the executed branch, in order
 public record TxnResult(boolean succeeded, long revision, List<Result> results) {
 
     /// Keeps a copy of the list.
@@ -15,7 +15,7 @@ public record TxnResult(boolean succeeded, long revision, List<Result> results) 
         results = List.copyOf(results);
     }
 
-    /// How much its entries have together, as it counts towards [Txn#RESULTS_MAX_BYTES].
+    /// The size of its entries, as counted against [Txn#RESULTS_MAX_BYTES].
     public long bytes() {
         return results.stream().mapToLong(TxnResult::bytes).sum();
     }

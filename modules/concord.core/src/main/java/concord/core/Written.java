@@ -2,11 +2,11 @@ package concord.core;
 
 import java.util.Optional;
 
-/// The answer to a [Put].
+/// The result of a [Put].
 ///
-/// @param outcome whether it took effect; without a condition it always does
-/// @param revision the store's revision after it; unchanged when it took no effect
-/// @param previous what was there, when that was asked for and there was something
+/// @param outcome whether it took effect; an unconditional put always does
+/// @param revision the store's revision after it; unchanged if it had no effect
+/// @param previous the previous entry, if there was one and it was requested
 public record Written(Outcome outcome, long revision, Optional<Entry> previous)
         implements Mutation.Effect {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What has to hold of a key for a write to take effect, as fields of JSON: one condition at most.
+/// Reads the condition of a write from JSON. A write has at most one.
 public final class ConditionFields {
 
     /// The value that the key must have.
@@ -21,10 +21,10 @@ public final class ConditionFields {
     /// How often it was changed since it was created.
     public static final String VERSION = "version";
 
-    /// That it is not there.
+    /// The key must be absent.
     public static final String ABSENT = "absent";
 
-    /// That it is there.
+    /// The key must exist.
     public static final String PRESENT = "present";
 
     /// A predicate that must hold of its value.
@@ -83,7 +83,7 @@ public final class ConditionFields {
         return found.isEmpty() ? Condition.ALWAYS : found.getFirst();
     }
 
-    /// What to say of several conditions.
+    /// The error for more than one condition.
     public static ConcordException.InvalidRequest several() {
         return new ConcordException.InvalidRequest(
                 "there is more than one condition; give one of expected, mod_revision, version,"

@@ -8,9 +8,8 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
 
-/// An entry as JSON. A JSON value stands there as it is stored, digit for digit. Raw bytes are
-/// base64 beside `"encoding":"base64"`, which no JSON value has, so a text cannot be taken for
-/// bytes. A key that is not text is base64 beside `"key_encoding":"base64"`.
+/// Writes entries as JSON. A JSON value is written as stored, digit for digit. Raw bytes are
+/// base64, marked by `"encoding":"base64"`. A binary key is marked by `"key_encoding":"base64"`.
 public final class EntryJson {
 
     private EntryJson() {}

@@ -225,7 +225,7 @@ public final class JsonOutput {
         }
     }
 
-    /// What is written into memory: large values are not copied to stand between two braces.
+    /// Output in memory, as a list of buffers, so that large values are not copied.
     private static final class Pieces {
 
         /// Values from here on are handed on as they are.

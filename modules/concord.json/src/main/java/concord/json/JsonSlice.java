@@ -12,12 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// A value within a text of JSON: not a tree of it, but where it stands. What is stored is made of
-/// exactly those bytes, so that no digit is lost on the way.
+/// The bytes of one value in a JSON document. They are stored as they are, so no digit is lost.
 ///
-/// @param bytes its bytes, whose syntax is right
+/// @param bytes its bytes, which are valid JSON
 /// @param first its first token
-/// @param path how it is called in messages: `operations[3].ttl`
+/// @param path its name in messages, such as `operations[3].ttl`
 public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
 
     /// The value that the parser is at the beginning of; moves it to the end.
@@ -66,9 +65,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return value().json();
     }
 
-    /// The text that it is.
+    /// The value as a string.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is not a string
     public String text() {
         if (first != JsonToken.VALUE_STRING) {
             throw refused("must be a text");
@@ -87,9 +86,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         };
     }
 
-    /// The whole number that it is.
+    /// The value as an integer.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is not an integer
     public long integer() {
         OptionalLong whole = whole();
         if (whole.isPresent()) {
@@ -110,9 +109,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         }
     }
 
-    /// The time to live that it is, in whole seconds.
+    /// The value as a time to live in whole seconds.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is invalid
     public Duration ttl() {
         OptionalLong seconds = whole();
         if (seconds.isPresent() && Seconds.isTtl(seconds.getAsLong())) {
@@ -121,10 +120,10 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         throw refused("must be " + Seconds.TTL);
     }
 
-    /// The fields of the object that it is.
+    /// The value as an object.
     ///
-    /// @param form how it has to look, for the message
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @param form the expected form, for the message
+    /// @throws ConcordException.InvalidRequest if it is not an object
     public JsonFields object(String form) {
         if (first != JsonToken.START_OBJECT) {
             throw refused("must be an object: " + form);
@@ -132,9 +131,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return JsonFields.of(this);
     }
 
-    /// The items of the array that it is.
+    /// The value as an array.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is not an array
     public List<JsonSlice> list() {
         if (first != JsonToken.START_ARRAY) {
             throw refused("must be an array");
@@ -151,7 +150,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return items;
     }
 
-    /// What to say when the value is not as it should be.
+    /// An error that names this value.
     public ConcordException.InvalidRequest refused(String why) {
         return new ConcordException.InvalidRequest(path + " " + why);
     }

@@ -13,8 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/// A text that is one JSON object, read as a stream: its syntax, and what is said of it when it is
-/// broken.
+/// Parses a JSON object as a stream, and explains syntax errors.
 final class JsonText {
 
     private static final JsonFactory FACTORY =

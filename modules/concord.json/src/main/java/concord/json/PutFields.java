@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// What is put, as JSON: the value, and how long it lives.
+/// Reads a put from JSON.
 public final class PutFields {
 
     /// How a put looks, for messages.

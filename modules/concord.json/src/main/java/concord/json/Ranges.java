@@ -35,9 +35,9 @@ public final class Ranges {
                 OptionalLong.empty());
     }
 
-    /// The same range in an order, with or without values, from behind a cursor on.
+    /// Applies an order, the keys-only flag and a cursor to a range.
     ///
-    /// @throws ConcordException.InvalidRequest when order or cursor are none
+    /// @throws ConcordException.InvalidRequest if the order or the cursor is invalid
     public static Range refined(
             Range range, Optional<String> order, boolean keysOnly, Optional<String> cursor) {
         Range ordered = isDescending(order) ? range.reversed() : range;
@@ -60,9 +60,9 @@ public final class Ranges {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(key.bytes());
     }
 
-    /// The key that a cursor stands for.
+    /// Decodes a cursor.
     ///
-    /// @throws ConcordException.InvalidRequest when it is none
+    /// @throws ConcordException.InvalidRequest if it is invalid
     public static Key key(String cursor) {
         try {
             return Key.of(Base64.getUrlDecoder().decode(cursor));
@@ -72,16 +72,16 @@ public final class Ranges {
         }
     }
 
-    /// How many entries to list, when a request says so, and otherwise.
+    /// The requested limit, or the default.
     ///
-    /// @throws ConcordException.InvalidRequest when it is no number of entries
+    /// @throws ConcordException.InvalidRequest if it is out of range
     public static int limit(Optional<Long> limit) {
         return limit(limit.orElse((long) Range.PAGE_ENTRIES));
     }
 
-    /// So many entries to list.
+    /// Validates a limit.
     ///
-    /// @throws ConcordException.InvalidRequest when it is no number of entries
+    /// @throws ConcordException.InvalidRequest if it is out of range
     public static int limit(long entries) {
         if (entries < 1 || entries >= Integer.MAX_VALUE) {
             throw new ConcordException.InvalidRequest(

@@ -5,7 +5,7 @@ import concord.proto.v1.BackupFile;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What is known of backups.
+/// Backup metadata.
 public final class Backups {
 
     private Backups() {}

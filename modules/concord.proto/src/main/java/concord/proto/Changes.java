@@ -5,7 +5,7 @@ import concord.core.Entry;
 import concord.proto.v1.Event;
 import java.util.Optional;
 
-/// What a watch brings.
+/// Watch events.
 public final class Changes {
 
     private Changes() {}
@@ -29,7 +29,7 @@ public final class Changes {
                 Entries.entry(event.hasPrevious(), event.getPrevious()));
     }
 
-    /// What happened to a key.
+    /// The type of an event as a message.
     public static Event.Type message(Change.Type type) {
         return switch (type) {
             case PUT -> Event.Type.TYPE_PUT;

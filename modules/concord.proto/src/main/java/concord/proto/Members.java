@@ -6,7 +6,7 @@ import concord.proto.v1.StatusResponse;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Members, and what they know of themselves.
+/// Members and their status.
 public final class Members {
 
     private Members() {}
@@ -33,7 +33,7 @@ public final class Members {
                 member.hasLagEntries() ? member.getLagEntries() : -1);
     }
 
-    /// What a member knows of itself, as a message.
+    /// A member's status as a message.
     public static StatusResponse message(Status status, Instant now) {
         var response =
                 StatusResponse.newBuilder()

@@ -6,7 +6,7 @@ import concord.core.Outcome;
 import concord.core.Role;
 import java.util.Optional;
 
-/// What is one of a few words.
+/// Enums.
 public final class Names {
 
     private Names() {}
@@ -60,7 +60,7 @@ public final class Names {
         };
     }
 
-    /// What a write has come to.
+    /// The outcome of a write as a message.
     public static concord.proto.v1.Outcome message(Outcome outcome) {
         return switch (outcome) {
             case DONE -> concord.proto.v1.Outcome.OUTCOME_DONE;
@@ -79,7 +79,7 @@ public final class Names {
         };
     }
 
-    /// What a member is in its cluster.
+    /// A member's role as a message.
     public static concord.proto.v1.Role message(Role role) {
         return switch (role) {
             case LEADER -> concord.proto.v1.Role.ROLE_LEADER;

@@ -28,7 +28,7 @@ import concord.proto.v1.TouchRequest;
 import concord.proto.v1.TouchResult;
 import java.time.Duration;
 
-/// Operations on keys, and what they come to.
+/// Operations on keys and their results.
 public final class Operations {
 
     private Operations() {}
@@ -162,7 +162,7 @@ public final class Operations {
         }
     }
 
-    /// What a put has come to, as a message.
+    /// The result of a put as a message.
     public static PutResult message(Written written) {
         var result =
                 PutResult.newBuilder()
@@ -172,7 +172,7 @@ public final class Operations {
         return result.build();
     }
 
-    /// What a delete has come to, as a message.
+    /// The result of a delete as a message.
     public static DeleteResult message(Deleted deleted) {
         var result =
                 DeleteResult.newBuilder()
@@ -182,7 +182,7 @@ public final class Operations {
         return result.build();
     }
 
-    /// What a touch has come to, as a message.
+    /// The result of a touch as a message.
     public static TouchResult message(Touched touched) {
         return TouchResult.newBuilder()
                 .setOutcome(Names.message(touched.outcome()))
@@ -190,9 +190,9 @@ public final class Operations {
                 .build();
     }
 
-    /// What any operation has come to, as a message.
+    /// Any result as a message.
     ///
-    /// @param keysOnly whether entries of a range are without their values
+    /// @param keysOnly whether to omit the values of a range
     static OperationResult message(Result result, boolean keysOnly) {
         var message = OperationResult.newBuilder();
         switch (result) {
@@ -214,7 +214,7 @@ public final class Operations {
         return message.build();
     }
 
-    /// What an operation has come to, by a message.
+    /// Reads a result from a message.
     static Result result(OperationResult result) {
         return switch (result.getKindCase()) {
             case PUT -> {

@@ -10,7 +10,7 @@ import concord.proto.v1.TxnResponse;
 import java.util.List;
 import java.util.Optional;
 
-/// Transactions, and what they come to.
+/// Transactions and their results.
 public final class Transactions {
 
     private Transactions() {}
@@ -21,7 +21,7 @@ public final class Transactions {
         txn.success().forEach(it -> request.addSuccess(Operations.message(it)));
         txn.failure().forEach(it -> request.addFailure(Operations.message(it)));
         for (Txn.Compare compare : txn.compares()) {
-            // A condition that always holds is none.
+            // A condition that always holds is omitted.
             Conditions.message(compare.condition())
                     .ifPresent(condition ->
                             request.addCompares(
@@ -53,7 +53,7 @@ public final class Transactions {
         return operations.stream().map(Operations::operation).toList();
     }
 
-    /// What a transaction has come to, as a message.
+    /// The result of a transaction as a message.
     public static TxnResponse message(Txn txn, TxnResult result) {
         var response =
                 TxnResponse.newBuilder()
@@ -70,7 +70,7 @@ public final class Transactions {
         return response.build();
     }
 
-    /// What a transaction has come to, by a message.
+    /// Reads the result of a transaction from a message.
     public static TxnResult result(TxnResponse response) {
         return new TxnResult(
                 response.getSucceeded(),

@@ -2,7 +2,7 @@ package concord.proto;
 
 import concord.core.ConcordException;
 
-/// What is said of a message that has something newer, or nothing where something is needed.
+/// Errors for messages with unknown or missing fields.
 final class Unknown {
 
     private Unknown() {}

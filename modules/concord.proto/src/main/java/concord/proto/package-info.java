@@ -1,4 +1,4 @@
-/// Messages as values of the store and back: one table for servers and for clients.
+/// Converts between gRPC messages and the store's values, for servers and clients.
 ///
-/// What a client may get wrong is refused as [concord.core.ConcordException.InvalidRequest].
+/// An invalid request is refused with [concord.core.ConcordException.InvalidRequest].
 package concord.proto;

@@ -85,7 +85,7 @@ final class BulkRoutes {
         Map<String, Key> names = new LinkedHashMap<>();
         keys.forEach(key -> names.put(key.toString(), key));
         long bytes = found.values().stream().mapToLong(Txn::resultBytes).sum();
-        // Of a large answer one value after the other is in memory.
+        // A large response holds one value in memory at a time.
         exchange.hold(found.values().stream().mapToLong(EntryJson::bytes).max().orElse(0));
         return Answer.ok(
                 bytes,
@@ -126,7 +126,7 @@ final class BulkRoutes {
         return body.required(KEYS).list().stream().map(it -> Key.of(it.text())).toList();
     }
 
-    /// Of a key that is there several times the last result counts.
+    /// If a key occurs more than once, its last result is reported.
     private Answer execute(Exchange exchange, List<? extends Mutation<?>> operations) {
         List<Result> results = stores.of(exchange).bulk(operations);
         Map<String, Result> byKey = new LinkedHashMap<>();

@@ -46,14 +46,14 @@ final class KeyRoutes {
     private static final String TTL = "ttl";
     private static final String LEASE = "lease";
 
-    /// What a browser has it may show again when it has asked whether that is still right.
+    /// A browser must revalidate a cached response before using it.
     private static final Header TO_BE_ASKED_FOR =
             HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "private, no-cache");
 
     private static final Header BY_ACCEPT =
             HeaderValues.createCached(HeaderNames.VARY, "Accept, Accept-Encoding");
 
-    /// What stands in the query when the body is the value itself, and is a field of one in JSON.
+    /// Options that are query parameters for a raw body, and fields of a JSON body.
     private static final Set<String> OF_RAW =
             JsonFields.names(ConditionFields.NAMES, Set.of(TTL, LEASE));
 
@@ -154,7 +154,7 @@ final class KeyRoutes {
         String etag = "\"" + entry.modRevision() + "\"";
         Conditions.requireMatch(exchange, etag);
         if (withTtl && !raw) {
-            // It is another answer each second, of the same revision.
+            // The response changes every second while the revision stays the same.
             exchange.hold(EntryJson.bytes(entry));
             return Answer.ok(data -> {
                 EntryJson.fields(data, entry);
@@ -170,21 +170,21 @@ final class KeyRoutes {
         return answer.with(HeaderValues.create(HeaderNames.ETAG, etag)).with(BY_ACCEPT);
     }
 
-    /// The ETag is the revision, of the bytes as of the JSON. So that no cache takes the one for
-    /// the other the bytes are not stored, and always sent.
+    /// The raw and the JSON form share one ETag, the revision. The raw form is never cached, so
+    /// that no cache confuses them.
     private static Answer bytes(Exchange exchange, Entry entry) {
         exchange.hold(EntryJson.bytes(entry));
         return Answer.bytes(entry.value().buffer());
     }
 
-    /// What was shown to a token is kept nowhere, not even on its owner's disk. Programs may send
-    /// the ETag all the same, and are told when nothing has changed.
+    /// Authenticated responses are never cached, not even privately. Conditional requests still
+    /// work.
     private Answer kept(Answer answer) {
         return isOpen ? answer.with(TO_BE_ASKED_FOR) : answer;
     }
 
-    /// Whether the revision tells all that the JSON of an entry says. A touch takes a key out of
-    /// its lease and makes no revision; from then on the key has a time to live.
+    /// Whether the revision identifies the entry's JSON. A touch detaches a key from its lease and
+    /// gives it a time to live without changing its revision.
     private static boolean isTold(Entry entry) {
         return entry.lease().isEmpty() && entry.expiresAt().isEmpty();
     }

@@ -8,16 +8,16 @@ import concord.core.value.TokenHash;
 import java.time.Duration;
 import java.util.List;
 
-/// Whatever changes who may do what.
+/// A change of tokens or roles.
 public sealed interface AccessCommand extends Command {
 
-    /// Makes a token.
+    /// Creates a token.
     ///
-    /// @param name what people call it
-    /// @param hash of its secret, which is made outside and is never in the log
+    /// @param name its display name
+    /// @param hash the hash of its secret; the secret is never in the log
     /// @param roles the names of its roles
-    /// @param ttlMillis how long it counts, 0 for ever
-    /// @param first whether it is made only while there is no token of an admin
+    /// @param ttlMillis its time to live, or 0 if it never expires
+    /// @param first whether to create it only if there is no admin token
     record CreateToken(
             String name, TokenHash hash, List<String> roles, long ttlMillis, boolean first)
             implements AccessCommand {

@@ -232,7 +232,7 @@ final class Bytes {
         return bytes;
     }
 
-    /// A length that was read, held against what is there before anything of that size is made.
+    /// Checks a length against the remaining bytes before anything is allocated.
     private static int checked(ByteBuffer source, int length) {
         if (length < 0 || length > source.remaining()) {
             throw new BufferUnderflowException();

@@ -8,8 +8,8 @@ import concord.core.Query;
 import concord.core.Touch;
 import concord.core.Txn;
 
-/// Whatever changes the store. Sealed, and switched over without `default`, so that the compiler
-/// lists the places that a new command has to visit.
+/// A change of the store. Switches over commands have no `default`, so the compiler lists the
+/// places that must handle a new one.
 public sealed interface Command
         permits Command.Write,
                 Command.Transact,
@@ -23,8 +23,7 @@ public sealed interface Command
                 AccessCommand,
                 RestoreCommand {
 
-    /// Whether it may leave more in the store than there was, whatever the store holds: what sets
-    /// or makes something does, and what removes it, ends it or lets it live does not.
+    /// Whether the command can grow the store. Deletes and renewals cannot.
     default boolean addsData() {
         return switch (this) {
             case Write(var mutation) -> addsData(mutation);
@@ -33,7 +32,7 @@ public sealed interface Command
                     txn.success().stream().anyMatch(it -> addsData(it))
                             || txn.failure().stream().anyMatch(it -> addsData(it));
             case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _ -> false;
-            // Without the first token nobody could come in to remove something.
+            // Without the root token no client could log in to free space.
             case AccessCommand.CreateToken token -> !token.first();
             case AccessCommand.PutRole _ -> true;
             case AccessCommand.RevokeToken _, AccessCommand.DropRole _ -> false;
@@ -58,9 +57,9 @@ public sealed interface Command
     /// Executes operations at one revision.
     record Transact(Txn txn) implements Command {}
 
-    /// Moves log time on, so that what is due goes, and forgets history.
+    /// Advances log time, which expires keys and leases, and compacts history.
     ///
-    /// @param compactTo the oldest revision to keep readable; lower than it is changes nothing
+    /// @param compactTo the oldest revision to keep; ignored if already compacted
     record Tick(long compactTo) implements Command {}
 
     /// Removes every entry that a query finds, at one revision.
@@ -77,7 +76,7 @@ public sealed interface Command
     /// @param ttlMillis how long it lives
     record Grant(long ttlMillis) implements Command {}
 
-    /// Lets a lease live its whole time again.
+    /// Renews a lease for its full time to live.
     record KeepAlive(long lease) implements Command {}
 
     /// Ends a lease and removes its keys.

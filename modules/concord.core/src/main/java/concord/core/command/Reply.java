@@ -38,7 +38,7 @@ public sealed interface Reply {
     /// @param message for the caller
     record Refused(Reason reason, String message) implements Reply {
 
-        /// What its caller gets.
+        /// The exception for the caller.
         public ConcordException exception() {
             return switch (reason) {
                 case NOT_FOUND -> new ConcordException.NotFound(message);
@@ -49,15 +49,15 @@ public sealed interface Reply {
         }
     }
 
-    /// Why a command could not be executed; the order stands in the encoding.
+    /// The reason for a refusal. The order is part of the format.
     enum Reason {
-        /// What it is about is not there.
+        /// The subject does not exist.
         NOT_FOUND,
-        /// What is there forbids it.
+        /// The current state does not allow the command.
         CONDITION_FAILED,
         /// It contradicts itself or the state.
         INVALID_REQUEST,
-        /// What it asks for is more than one answer may hold.
+        /// The result would exceed the size limit of a response.
         BATCH_TOO_LARGE
     }
 }

@@ -2,17 +2,17 @@ package concord.core.command;
 
 import concord.core.Value;
 
-/// The steps of a restore. The file goes through the log piece by piece into the staging of every
-/// member, and the last step puts what it says in the place of the whole state.
+/// The steps of a restore. The backup goes through the log in pieces, which every member stages.
+/// The last step replaces the whole state with it.
 public sealed interface RestoreCommand extends Command {
 
     /// The most bytes of a file that one step brings.
     int PIECE_MAX_BYTES = 1 << 20;
 
-    /// Begins.
+    /// Starts a restore.
     ///
-    /// @param id of this restore, chosen at random by whoever restores
-    /// @param size of the file, in bytes
+    /// @param id a random id, chosen by the proposing member
+    /// @param size the size of the file in bytes
     record Begin(long id, long size) implements RestoreCommand {}
 
     /// Brings a piece of the file. One that is there already changes nothing.

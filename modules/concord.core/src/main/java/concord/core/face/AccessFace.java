@@ -15,11 +15,11 @@ import concord.core.request.MemberRequest;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A member over whatever answers requests.
+/// [Access] on top of a handler.
 ///
-/// @param handler answers them
-/// @param context how they are to be answered
-/// @param caller the caller's token, where there is one
+/// @param handler answers the requests
+/// @param context their options
+/// @param caller the caller's token, if any
 public record AccessFace(Handler handler, Context context, Supplier<Optional<Token>> caller)
         implements Access {
 

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The audit trail over whatever answers requests.
+/// The audit trail on top of a handler.
 record AuditFace(Handler handler, Context context) implements AuditTrail {
 
     @Override

@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 
-/// The backups over whatever answers requests.
+/// Backups on top of a handler.
 record BackupsFace(Handler handler, Context context) implements Backups {
 
     @Override

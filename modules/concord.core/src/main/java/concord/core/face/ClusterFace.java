@@ -7,7 +7,7 @@ import concord.core.request.Handler;
 import concord.core.request.MemberRequest;
 import java.util.List;
 
-/// The cluster over whatever answers requests.
+/// The cluster on top of a handler.
 record ClusterFace(Handler handler, Context context) implements Cluster {
 
     @Override

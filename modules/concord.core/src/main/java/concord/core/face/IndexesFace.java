@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// The indexes over whatever answers requests.
+/// Indexes on top of a handler.
 record IndexesFace(Handler handler, Context context) implements Indexes {
 
     @Override

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The leases over whatever answers requests.
+/// Leases on top of a handler.
 record LeasesFace(Handler handler, Context context) implements Leases {
 
     @Override

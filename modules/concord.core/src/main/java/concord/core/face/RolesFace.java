@@ -8,7 +8,7 @@ import concord.core.request.Handler;
 import java.util.List;
 import java.util.Optional;
 
-/// The roles over whatever answers requests.
+/// Roles on top of a handler.
 record RolesFace(Handler handler, Context context) implements AccessRoles {
 
     @Override

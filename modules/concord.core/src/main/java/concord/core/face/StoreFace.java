@@ -40,10 +40,10 @@ import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 
-/// The store over whatever answers requests.
+/// [Store] on top of a handler.
 ///
-/// @param handler answers them
-/// @param context how they are to be answered
+/// @param handler answers the requests
+/// @param context their options
 public record StoreFace(Handler handler, Context context) implements Store {
 
     private <R> R ask(Request<R> request) {

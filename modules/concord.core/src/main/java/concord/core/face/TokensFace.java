@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The tokens over whatever answers requests.
+/// Tokens on top of a handler.
 record TokensFace(Handler handler, Context context) implements Tokens {
 
     @Override

@@ -1,2 +1,2 @@
-/// The public API over whatever answers requests: a member of this process, or a server.
+/// The public API on top of a handler, local or remote.
 package concord.core.face;

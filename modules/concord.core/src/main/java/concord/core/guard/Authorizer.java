@@ -38,13 +38,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/// Holds each request against the grants of its caller before anything else happens, with all the
-/// keys that it could touch.
+/// Checks each request against the caller's grants, for all keys that it could touch.
 ///
-/// A condition, a compare and a wish for the previous entry need the permission to read, too.
+/// Conditions, compares and returning the previous entry also need the read permission.
 ///
-/// @param next answers what is allowed
-/// @param caller asks
+/// @param next handles the requests that are allowed
+/// @param caller the authenticated caller
 public record Authorizer(Handler next, Caller caller) implements Handler {
 
     private static final long NO_LEASE = 0;
@@ -52,7 +51,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     private static final String LOOKUP =
             "looking an index up (a query of a prefix uses the index too, and does not)";
 
-    /// What a request needs. One that is not here does not compile.
+    /// The permissions of each request. A request that is missing here does not compile.
     private void check(Request<?> request, Context context) {
         switch (request) {
             case KeyRequest.Write<?>(var mutation) -> check(List.of(mutation), context);
@@ -75,7 +74,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             case KeyRequest.StreamFound(var query) -> caller.require(READ, KeyRequest.range(query));
             case KeyRequest.CountFound(var query) -> caller.require(READ, KeyRequest.range(query));
             case KeyRequest.DeleteFound(var query) -> {
-                // It tells how many entries there are that fit, so it needs to read them, too.
+                // The result reveals how many entries match, so it needs READ too.
                 caller.require(DELETE, KeyRequest.range(query));
                 caller.require(READ, KeyRequest.range(query));
             }
@@ -89,9 +88,9 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             case IndexRequest.Get _, IndexRequest.ListAll _ -> caller.requireValid();
             case IndexRequest.LookUp _ -> caller.requireEverywhere(READ, LOOKUP);
 
-            // A lease is what its keys are: to end it is to delete them, to keep it alive is to
-            // write them, to see them is to read them, each time all of them. One that has no keys
-            // yet belongs to nobody, and needs the permission on some key.
+            // A lease needs the permission on all of its keys: DELETE to revoke it, WRITE to renew
+            // it, READ to list them. A lease without keys has no owner and needs the permission on
+            // any key.
             case LeaseRequest.Grant _ -> caller.requireSomewhere(WRITE);
             case LeaseRequest.KeepAlive(long id) -> check(WRITE, id, context);
             case LeaseRequest.Revoke(long id) -> check(DELETE, id, context);
@@ -117,14 +116,13 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             case MemberRequest.Add _, MemberRequest.Remove _, MemberRequest.Replace _ ->
                     caller.requireAdmin("changing the members");
             case MemberRequest.Transfer _ -> caller.requireAdmin("choosing the leader");
-            // Is a change: it costs every member a walk through its whole state, and stops those
-            // that differ.
+            // Not a plain read: every member hashes its whole state, and divergent members stop.
             case MemberRequest.CompareStates _ ->
                     caller.requireAdmin("comparing the members' states");
 
             // A backup holds every key, and a restore replaces every token.
             case BackupRequest<?> _ -> caller.requireAdmin("managing backups");
-            // It tells of every caller.
+            // The trail reveals the activity of all callers.
             case AuditRequest<?> _ -> caller.requireAdmin("the audit trail");
         }
     }
@@ -154,8 +152,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         }
     }
 
-    /// What the caller gets of an answer, and may get only while it may read all of it: a stream
-    /// may be read for hours.
+    /// Checks the result too. A stream may be read for hours, so each entry is checked.
     private Object readable(Request<?> request, Object answer) {
         return switch (request) {
             case KeyRequest.StreamRange(Range range) ->
@@ -209,9 +206,8 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
                 .mapToLong(Authorizer::lease)
                 .filter(id -> id != NO_LEASE)
                 .distinct()
-                // A key that joins another caller's lease would keep that from keeping it
-                // alive, and would be kept by it: so all keys of a lease have to be the
-                // caller's to write.
+                // A key attached to another caller's lease would prevent that caller from renewing
+                // it. So the caller needs WRITE on all keys of the lease.
                 .forEach(id -> checkKeysOf(WRITE, id, context));
     }
 
@@ -251,8 +247,8 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         checkKeysOf(permission, id, context);
     }
 
-    /// A caller that may do this with all keys need not be asked what keys the lease has. What this
-    /// member alone knows of them may be old.
+    /// Reads the lease's keys at the leader's commit index, because local state may be stale. A
+    /// permission on all keys needs no lookup.
     private void checkKeysOf(Permission permission, long id, Context context) {
         if (!caller.mayEverywhere(permission)) {
             check(
@@ -276,8 +272,8 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         }
     }
 
-    /// The request with an idempotency key that is the token's own: another may choose the same,
-    /// and must neither be answered nor held up by it.
+    /// Scopes the idempotency key to the token, so that callers that choose the same key neither
+    /// see each other's results nor conflict.
     @SuppressWarnings("unchecked") // a transaction takes the place of one
     private <R> Request<R> own(Request<R> request) {
         return request instanceof KeyRequest.Execute(Txn txn) && txn.idempotencyKey().isPresent()
@@ -300,8 +296,8 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         return request instanceof KeyRequest.Update || request instanceof KeyRequest.ExecuteAll;
     }
 
-    /// When a unique index forbids a write, the message names another key, which is nothing for a
-    /// caller that may not read all keys.
+    /// A unique index violation names another key, which is hidden from a caller that cannot read
+    /// all keys.
     private ConcordException redacted(ConcordException.ConditionFailed e) {
         return caller.mayEverywhere(READ)
                 ? e

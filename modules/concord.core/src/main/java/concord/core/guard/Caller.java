@@ -10,18 +10,18 @@ import concord.core.machine.AccessTable.Known;
 import concord.core.value.TokenHash;
 import org.jspecify.annotations.Nullable;
 
-/// A caller with a token, and what it may do. Every question is answered by what is valid now: the
-/// token is looked up again when tokens or roles have changed.
+/// An authenticated caller and its permissions. The token is looked up again whenever tokens or
+/// roles change.
 ///
-/// A range is allowed when one grant holds all of it: then what is found in it tells nothing of
-/// other keys, not even that there are none.
+/// A range is allowed if one grant covers all of it. The result then reveals nothing about other
+/// keys, not even their absence.
 public final class Caller {
 
     private final Gate gate;
     private final TokenHash hash;
     private volatile @Nullable Resolved resolved;
 
-    /// What a token was allowed by a table of all tokens and roles.
+    /// The token's grants, and the table in which they were looked up.
     private record Resolved(AccessTable table, Known known) {}
 
     /// @param gate knows which tokens are valid

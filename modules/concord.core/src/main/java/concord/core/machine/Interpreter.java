@@ -33,11 +33,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What each command does to the state.
+/// Applies commands to the state.
 final class Interpreter {
 
-    /// How many keys that are due one log entry removes at most: more wait for the next, hidden
-    /// meanwhile, so that a million that are due at once do not hold up the writes behind them.
+    /// The most expired keys that one log entry removes. The others stay hidden until a later
+    /// entry, so that mass expiry does not stall writes.
     static final int EXPIRED_PER_ENTRY = 1_000;
 
     /// How many steps a tick forgets at most.
@@ -55,8 +55,8 @@ final class Interpreter {
         this.restore = new RestoreInterpreter(state);
     }
 
-    /// Removes what is due at the log time that an entry has brought: tokens, an abandoned restore;
-    /// and up to a number, each lease whole, then keys.
+    /// Removes everything that has expired by log time: tokens, an abandoned restore, and, within
+    /// the budget, whole leases and then keys.
     void expire() {
         long time = state.progress.time();
         state.access.expire(time);
@@ -204,7 +204,7 @@ final class Interpreter {
                 : null;
     }
 
-    /// A lease that is not over. One that is and has not had its turn ends here.
+    /// The lease, unless it has expired. An expired lease that is still stored is removed here.
     private Leases.@Nullable Held lease(long id) {
         Leases.Held lease = state.leases.get(id);
         if (lease != null && lease.expiresAt() <= state.progress.time()) {
@@ -223,7 +223,7 @@ final class Interpreter {
         writer.commit();
     }
 
-    /// Removes a key that is due and has not had its turn, so that a write finds it absent.
+    /// Removes an expired key that is still stored, so that a write finds it absent.
     private void expireIfDue(Key key) {
         Chain chain = state.entries.get(key);
         if (chain != null && isDue(chain.head())) {

@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A command that waits for its answer. The caller's future, the engine's proposal and the
-/// machine's command are one object, because a write at full speed cannot afford three.
+/// A command in flight. The caller's future, the engine's proposal and the machine's command are
+/// one object, to save allocations.
 ///
-/// @param <R> what the caller gets
+/// @param <R> the caller's result
 public final class Pending<R> extends CompletableFuture<R> implements Proposal {
 
     private final Command command;
@@ -26,9 +26,8 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
     private final int length;
     private @Nullable Reply reply;
 
-    /// A command, and how its caller wants to see the reply.
-    ///
-    /// @param timeout when a caller who does not wait gives up, null when the caller waits itself
+    /// @param view converts the reply to the caller's result
+    /// @param timeout the timeout of an asynchronous call; null if the caller blocks
     public Pending(Command command, Function<Reply, R> view, @Nullable Duration timeout) {
         this.command = command;
         this.length = Codec.length(command);

@@ -40,25 +40,25 @@ public final class StoreMachine implements Machine {
     /// The version of the snapshots that it writes.
     public static final int SNAPSHOT_FORMAT = SnapshotFormat.VERSION;
 
-    /// What a key costs in memory besides its own bytes and those of its value, about, in bytes:
-    /// chain, version, the heads of two arrays, places in the table and in the order.
+    /// The approximate overhead of a key in bytes: chain, version, two array headers, and slots in
+    /// the hash table and the tree.
     public static final int KEY_BYTES = 160;
 
-    /// What readers see of the counters, as of the last entry applied.
+    /// The counters as of the last applied entry.
     ///
     /// @param revision the store's revision
-    /// @param keys how many keys there are
-    /// @param bytes how many bytes their keys and values have
+    /// @param keys the number of keys
+    /// @param bytes the size of their keys and values
     public record Counts(long revision, long keys, long bytes) {}
 
-    /// What readers are at: the last entry applied.
+    /// The state that readers see, as of the last applied entry.
     ///
     /// @param time log time
-    /// @param nextDeadline the log time at which something is due
-    /// @param historyBytes how much memory the history keeps, about
-    /// @param unforgottenBytes the same, with what is behind the floor and still read
-    /// @param heldBytes how much memory all but the history takes, about
-    /// @param expiredKeys how many keys have expired here
+    /// @param nextDeadline the log time of the next expiry
+    /// @param historyBytes the approximate size of the history
+    /// @param unforgottenBytes the same, including compacted revisions that are still read
+    /// @param heldBytes the approximate size of everything else
+    /// @param expiredKeys the number of keys that expired in this process
     private record Published(
             State state,
             Counts counts,
@@ -72,18 +72,18 @@ public final class StoreMachine implements Machine {
     private volatile Published published = publish(new State());
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /// Those who wait for the state as the next entry leaves it.
+    /// Backups that wait for the next entry.
     private final Queue<CompletableFuture<BackupImage>> backups = new ConcurrentLinkedQueue<>();
 
-    /// The state as the next entry applied leaves it, to be closed by whoever gets it; on any
-    /// thread. Nothing is kept for one who has cancelled this.
+    /// Captures the state after the next entry; thread-safe. The caller closes the image. A
+    /// cancelled future retains nothing.
     public CompletableFuture<BackupImage> backup() {
         CompletableFuture<BackupImage> asked = new CompletableFuture<>();
         backups.add(asked);
         return asked;
     }
 
-    /// Has something run after every entry applied, on the thread that applies: it has to be quick.
+    /// Adds a listener that runs on the applying thread after each entry. It must be quick.
     public void onApplied(Runnable listener) {
         listeners.add(listener);
     }
@@ -95,10 +95,9 @@ public final class StoreMachine implements Machine {
         return ChangeReader.keys(published.state.history, revision, keys);
     }
 
-    /// What a watch wants of a revision that has happened, or null when it wants nothing of it; on
-    /// any thread.
+    /// The changes of a past revision that match a filter, or null if none do; thread-safe.
     ///
-    /// @throws ConcordException.Compacted when it is forgotten
+    /// @throws ConcordException.Compacted if the revision is compacted
     public @Nullable Changes changes(long revision, ChangeFilter watch) {
         return ChangeReader.read(published.state.history, revision, watch);
     }
@@ -115,8 +114,8 @@ public final class StoreMachine implements Machine {
             if (version != null) {
                 return version.entry(chain.key());
             }
-            // What this looks for may have been forgotten meanwhile, but only after the floor has
-            // risen above it, and there is a newer state then.
+            // The version may have been compacted concurrently, but then a newer state is
+            // published.
             VarHandle.fullFence();
             long revision = now.counts.revision;
             if (now.state.history.floor() <= revision || published.counts.revision <= revision) {
@@ -125,11 +124,11 @@ public final class StoreMachine implements Machine {
         }
     }
 
-    /// What a revision shows, until it is closed; on any thread.
+    /// Opens a view of a revision; thread-safe.
     ///
-    /// @param revision the revision, or none for the newest
-    /// @throws ConcordException.Compacted when it is no longer kept
-    /// @throws ConcordException.InvalidRequest when it has not happened
+    /// @param revision the revision, or empty for the newest
+    /// @throws ConcordException.Compacted if it is compacted
+    /// @throws ConcordException.InvalidRequest if it is in the future
     public View view(OptionalLong revision) {
         while (true) {
             Published now = published;
@@ -185,7 +184,7 @@ public final class StoreMachine implements Machine {
         return published.state.indexes.all().stream().map(it -> it.definition).toList();
     }
 
-    /// Who may do what; another one whenever that has changed; on any thread.
+    /// The tokens and roles; thread-safe. Each change replaces the table.
     public AccessTable access() {
         return published.state.access.table();
     }

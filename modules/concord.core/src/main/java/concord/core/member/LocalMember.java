@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 /// executed.
 public final class LocalMember implements AutoCloseable {
 
-    /// Opens what replicates the commands.
+    /// Opens the engine that replicates commands.
     @FunctionalInterface
     public interface EngineMaker {
 
@@ -208,7 +208,7 @@ public final class LocalMember implements AutoCloseable {
         observers.seeing().ifPresent(it -> ObservingHandler.refused(it, arrival, token, why));
     }
 
-    /// What compression has saved for values written through this member.
+    /// Compression totals for the values written through this member.
     public CompressionStatistics compression() {
         return compressor.statistics();
     }

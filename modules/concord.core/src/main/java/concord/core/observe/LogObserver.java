@@ -7,7 +7,7 @@ import static java.lang.System.Logger.Level.WARNING;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 
-/// Tells the log what happens to a member, one line an event.
+/// Logs the events of a member, one line each.
 public final class LogObserver implements Observer {
 
     private final System.Logger log = System.getLogger("concord");
@@ -35,7 +35,7 @@ public final class LogObserver implements Observer {
                             leader.isEmpty() ? "no leader" : "leader " + leader,
                             term);
             case Event.Committed _, Event.Applied _, Event.BarrierPassed _, Event.Traced _ -> {
-                // thousands a second: something to measure
+                // too frequent to log; metrics cover them
             }
             case Event.TailRepaired(var segment, var offset, var bytes, var copy) ->
                     log.log(

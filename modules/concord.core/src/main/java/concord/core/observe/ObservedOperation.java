@@ -30,10 +30,11 @@ final class ObservedOperation {
     private final long start = System.nanoTime();
     private TraceContext trace;
 
-    /// What an observer gave it: only that is carried on, so that nothing is where nobody traces.
+    /// The context that an observer assigned. Only this one is propagated, so there is no cost
+    /// without tracing.
     private TraceContext given = TraceContext.NONE;
 
-    /// Mostly one, so that there is no list.
+    /// The usual single observation, kept without an array.
     private Observation first = Observation.NONE;
 
     private Observation[] more = NO_MORE;
@@ -60,7 +61,7 @@ final class ObservedOperation {
         }
     }
 
-    /// What its work belongs to.
+    /// The trace context of its work.
     TraceContext trace() {
         return given;
     }
@@ -98,8 +99,8 @@ final class ObservedOperation {
         }
     }
 
-    /// That of the writes of a bulk, which have one together; one that took no effect has the
-    /// revision before.
+    /// The revision of a bulk: the highest, because a write without effect reports the previous
+    /// one.
     private static long revision(List<?> results) {
         long newest = 0;
         for (Object result : results) {

@@ -22,7 +22,7 @@ public final class Observers implements Observer {
     private final RequestObserver requests;
     private final List<OperatorPage> pages;
 
-    /// @param all those who hear, in their order
+    /// @param all the observers, in the order in which they are called
     public Observers(List<Observer> all) {
         this.all = List.copyOf(all);
         this.operations = Operations.of(this.all);
@@ -34,8 +34,8 @@ public final class Observers implements Observer {
         this.pages = this.all.stream().flatMap(observer -> observer.page().stream()).toList();
     }
 
-    /// Opens the observers of the linked modules, beside those that are given. The log comes last:
-    /// the term in its lines is that of another one.
+    /// Opens the observers of the linked modules in addition to the given ones. The log comes last,
+    /// because its lines show the term that another observer records.
     public static Observers open(Settings settings, List<Observer> given) {
         List<Observer> all = new ArrayList<>(given);
         try {
@@ -49,7 +49,7 @@ public final class Observers implements Observer {
         }
     }
 
-    /// Two as one: what the second one says of the trace counts, when it says something.
+    /// Combines two observers. The second one's trace context wins, if it has one.
     private record RequestPair(RequestObserver one, RequestObserver other)
             implements RequestObserver {
 
@@ -83,7 +83,7 @@ public final class Observers implements Observer {
         all.forEach(observer -> observer.serving(concord));
     }
 
-    /// Those who see operations; empty when nobody does.
+    /// The observers of operations, if there are any.
     public Optional<Operations> seeing() {
         return operations;
     }
@@ -94,7 +94,7 @@ public final class Observers implements Observer {
         return all.stream().flatMap(observer -> observer.trail().stream()).findFirst();
     }
 
-    /// Those who see requests; one that looks at nothing when nobody does.
+    /// The observers of HTTP and gRPC requests; a no-op if there are none.
     public RequestObserver seeingRequests() {
         return requests;
     }

@@ -20,20 +20,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells observers of each request. It stands before what may refuse one, so that they see that
+/// Reports each request to the observers. It runs before authorisation, so refusals are reported
 /// too.
 ///
-/// @param next answers
+/// @param next the next handler
 /// @param operations the observers of operations
-/// @param arrival which way the caller came in
-/// @param token the id of the caller's token, if there is one
+/// @param arrival the caller's protocol and address
+/// @param token the id of the caller's token, if any
 public record ObservingHandler(
         Handler next, Operations operations, Arrival arrival, Optional<String> token)
         implements Handler {
 
-    /// Tells of a caller that was not let in.
+    /// Reports a rejected login.
     ///
-    /// @param token the id of its token, if that is valid and was refused for another reason
+    /// @param token the id of the token, if it is valid and was rejected for another reason
     public static void refused(
             Operations operations, Arrival arrival, Optional<String> token, ConcordException why) {
         operations.refused(
@@ -88,7 +88,7 @@ public record ObservingHandler(
 
     @Override
     public Optional<Entry> read(Key key, Context context) {
-        // As in handle, but without what it hands around: that costs more than the read.
+        // The same as handle, without its allocations, which cost more than the read.
         Consistency level = context.consistency();
         int wanting = operations.wanting(OperationKind.KV_GET, level, arrival);
         Optional<Entry> found;

@@ -17,13 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Those who see operations, told in the order in which they were given.
+/// The observers of operations, called in the given order.
 public final class Operations {
 
     /// A bit each.
     private static final int OBSERVERS_MAX = 31;
 
-    /// Those who hear of a kind at all, by its ordinal: every read looks here.
+    /// The observers of each kind, by ordinal. Every read looks them up.
     private final OperationObserver[][] hearing =
             new OperationObserver[OperationKind.values().length][];
 
@@ -45,7 +45,7 @@ public final class Operations {
         return hearing[kind.ordinal()];
     }
 
-    /// Those of these observers that see operations; empty when none of them does.
+    /// Selects the observers of operations; empty if there are none.
     public static Optional<Operations> of(List<Observer> observers) {
         List<OperationObserver> seeing =
                 observers.stream().flatMap(observer -> observer.operations().stream()).toList();
@@ -71,7 +71,7 @@ public final class Operations {
         return wanting;
     }
 
-    /// A read has ended: tells those who did not want to see it.
+    /// Reports the end of a read to the observers that skipped it.
     void passed(
             int wanting, OperationKind kind, @Nullable Consistency level, Optional<ErrorCode> why) {
         if (level == null) {
@@ -85,8 +85,8 @@ public final class Operations {
         }
     }
 
-    /// A read was refused because of who the caller is: tells those who did not see it. They may be
-    /// interested in that, though not in reads.
+    /// Reports a denied read to the observers that skipped it: denials matter even where reads do
+    /// not.
     void denied(int wanting, OperationCall call, ErrorCode why) {
         List<OperationObserver> hearing = Arrays.asList(hearing(call.kind()));
         for (OperationObserver observer : all) {
@@ -97,7 +97,7 @@ public final class Operations {
         }
     }
 
-    /// Carries an operation out while those who want to see it look.
+    /// Runs an operation under observation.
     <T> T observed(int wanting, OperationCall call, Supplier<T> operation) {
         ObservedOperation seen = begin(wanting, call);
         T answer;
@@ -111,8 +111,7 @@ public final class Operations {
         return answer;
     }
 
-    /// Lets an operation begin whose caller does not wait. The future completes when those who look
-    /// have seen the end.
+    /// Starts an asynchronous operation. Its future completes after the observers are notified.
     <T> CompletableFuture<T> pipelined(
             int wanting, OperationCall call, Supplier<CompletableFuture<T>> operation) {
         ObservedOperation seen = begin(wanting, call);
@@ -138,8 +137,8 @@ public final class Operations {
         return told;
     }
 
-    /// Lets an operation begin that is ended by its caller. Where one of those who look forbids it,
-    /// the others see it begin and fail all the same, or nobody would count what is refused.
+    /// Starts an operation that the caller ends. If one observer vetoes it, the others still see it
+    /// start and fail, so the refusal is counted.
     ObservedOperation begin(int wanting, OperationCall call) {
         ObservedOperation seen = new ObservedOperation(call);
         Throwable refusal = begin(wanting, call, seen);
@@ -150,7 +149,7 @@ public final class Operations {
         return seen;
     }
 
-    /// @return why the first of those who look forbids it, or null
+    /// @return the first veto, or null
     private @Nullable Throwable begin(int wanting, OperationCall call, ObservedOperation seen) {
         OperationObserver[] observers = hearing(call.kind());
         Throwable refusal = null;
@@ -173,7 +172,7 @@ public final class Operations {
         return (RuntimeException) e;
     }
 
-    /// Something was refused before it began: there is nothing left to forbid.
+    /// Reports an operation that was refused before it started. Vetoes are ignored.
     void refused(OperationCall call, ConcordException why) {
         ObservedOperation seen = new ObservedOperation(call);
         var _ = begin(wanting(call.kind(), null, call.arrival()), call, seen);

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What is asked of tokens and roles.
+/// Requests about tokens and roles.
 public sealed interface AccessRequest<R> extends Request<R> {
 
-    /// Makes a token.
+    /// Creates a token.
     ///
-    /// @param ttl how long it is valid; for ever when it is empty
+    /// @param ttl its time to live; empty if it never expires
     record CreateToken(String name, List<String> roles, Optional<Duration> ttl)
             implements AccessRequest<IssuedToken> {
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What is asked of the audit trail of a member.
+/// Requests about a member's audit trail.
 public sealed interface AuditRequest<R> extends Request<R> {
 
     /// Finds lines.
@@ -59,7 +59,7 @@ public sealed interface AuditRequest<R> extends Request<R> {
         }
     }
 
-    /// What has been written since the start.
+    /// Counts the lines written since the member started.
     record GetCounts() implements AuditRequest<AuditCounts> {
         @Override
         public @Nullable OperationKind kind() {

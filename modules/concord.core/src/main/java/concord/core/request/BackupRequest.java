@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 
-/// What is asked of backups.
+/// Requests about backups.
 public sealed interface BackupRequest<R> extends Request<R> {
 
     /// Makes a backup that the member keeps.
@@ -86,7 +86,7 @@ public sealed interface BackupRequest<R> extends Request<R> {
         }
     }
 
-    /// Deletes old backups but for the newest, and those that are young enough.
+    /// Deletes the backups that are outside both the count and the age to keep.
     record CleanUpBut(int keepCount, Duration keepAge) implements BackupRequest<List<Backup>> {
         @Override
         public OperationKind kind() {

@@ -1,15 +1,15 @@
 package concord.core.request;
 
-/// What a write has come to whose caller learns a number of it, or nothing.
+/// The result of a write that reports at most a count.
 ///
-/// @param count how many there were: keys that were deleted, an index that was dropped
-/// @param revision the store's revision after it; 0 where it is not known
+/// @param count the number of keys, indexes, tokens or roles affected
+/// @param revision the store's revision after the write; 0 if unknown
 public record Changed(long count, long revision) {
 
-    /// A change of which there is nothing to tell.
+    /// A change without a count or a revision.
     public static final Changed DONE = new Changed(1, 0);
 
-    /// Whether there was any.
+    /// Whether anything was affected.
     public boolean any() {
         return count > 0;
     }

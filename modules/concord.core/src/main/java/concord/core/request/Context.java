@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// How a request is to be answered.
+/// The options of a request.
 ///
-/// @param level how fresh a read has to be; empty for what the servers are configured with
-/// @param timeout how long it may take
+/// @param level the consistency of a read; empty for the server's default
+/// @param timeout how long the request may take
 public record Context(Optional<Consistency> level, Duration timeout) {
 
-    /// What the settings say.
+    /// The configured defaults.
     public static Context of(Settings settings) {
         return new Context(
                 Optional.of(settings.get(Settings.READ_CONSISTENCY)),
@@ -38,7 +38,7 @@ public record Context(Optional<Consistency> level, Duration timeout) {
             throw new ConcordException.InvalidRequest(
                     "timeout is " + limit + "; it must be positive");
         }
-        // What is longer than a long has nanoseconds, 292 years, is cut to that.
+        // Caps the timeout at 292 years, the range of a long in nanoseconds.
         return new Context(level, Duration.ofNanos(TimeUnit.NANOSECONDS.convert(limit)));
     }
 }

@@ -5,8 +5,7 @@ import concord.core.Key;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Answers requests. Handlers stand one behind the other: one tells observers, one holds the
-/// request against what its caller may do, and the last one carries it out.
+/// Answers requests. Handlers form a chain: observe, authorise, execute.
 public interface Handler {
 
     /// Answers a request. Its caller waits.
@@ -15,7 +14,7 @@ public interface Handler {
     /// Begins to answer a request whose caller does not wait.
     <R> CompletableFuture<R> begin(Request.Pipelined<R> request, Context context);
 
-    /// Reads a key, as [KeyRequest.Read] does. It takes a hundred nanoseconds, so that a request
-    /// and the search for who answers it would be felt.
+    /// Reads a key, as [KeyRequest.Read] does. A read takes a hundred nanoseconds, so allocating
+    /// and dispatching a request would be measurable.
     Optional<Entry> read(Key key, Context context);
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// What is asked of indexes.
+/// Requests about indexes.
 public sealed interface IndexRequest<R> extends Request<R> {
 
     /// Makes an index.

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is asked of keys and of their history.
+/// Requests about keys and their history.
 public sealed interface KeyRequest<R> extends Request<R> {
 
     /// A write that is one entry of the log.
@@ -56,8 +56,8 @@ public sealed interface KeyRequest<R> extends Request<R> {
     /// Executes a transaction.
     record Execute(Txn txn) implements Update<TxnResult> {
 
-        /// A write of one key is called what it is: clients of servers send it as a transaction, so
-        /// that they can send it again.
+        /// A transaction of one write is reported as that write: the remote client wraps each write
+        /// in a transaction, so that it can be retried.
         @Override
         public OperationKind kind() {
             return txn.compares().isEmpty()
@@ -77,7 +77,7 @@ public sealed interface KeyRequest<R> extends Request<R> {
     /// Carries out several operations as one.
     record ExecuteAll(List<Operation> operations) implements KeyRequest<List<Result>> {
 
-        /// Keeps a copy: what is checked is what is carried out.
+        /// Copies the list, so that it cannot change after authorisation.
         public ExecuteAll {
             operations = List.copyOf(operations);
         }
@@ -109,7 +109,7 @@ public sealed interface KeyRequest<R> extends Request<R> {
     /// Reads several keys of one revision.
     record ReadAll(List<Key> keys) implements KeyRequest<Map<Key, Entry>> {
 
-        /// Keeps a copy: what is checked is what is read.
+        /// Copies the list, so that it cannot change after authorisation.
         public ReadAll {
             keys = List.copyOf(keys);
         }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What is asked of leases.
+/// Requests about leases.
 public sealed interface LeaseRequest<R> extends Request<R> {
 
     /// Grants a lease.

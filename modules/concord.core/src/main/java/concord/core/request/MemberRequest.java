@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is asked of a member about itself and about its cluster.
+/// Requests about a member and its cluster.
 public sealed interface MemberRequest<R> extends Request<R> {
 
-    /// What the member knows of itself.
+    /// Reads the member's status.
     record GetStatus() implements MemberRequest<Status> {
         @Override
         public @Nullable OperationKind kind() {

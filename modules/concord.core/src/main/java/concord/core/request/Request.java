@@ -6,10 +6,9 @@ import concord.core.spi.Subject;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Anything that a member can be asked. Sealed: what has to know every request does not compile
-/// without a new one.
+/// A request to a member. The type is sealed, so a handler that misses a request does not compile.
 ///
-/// @param <R> the answer; that of a write has the revision which it made
+/// @param <R> the result, which includes the revision for a write
 public sealed interface Request<R>
         permits KeyRequest,
                 IndexRequest,
@@ -21,18 +20,18 @@ public sealed interface Request<R>
                 Request.Pipelined,
                 Request.Streamed {
 
-    /// What metrics, traces and the audit trail call it; null for what none of them counts.
+    /// Its name in metrics, traces and the audit trail; null if it is not observed.
     @Nullable OperationKind kind();
 
-    /// What it is about.
+    /// The keys or the name that it concerns.
     default Subject subject() {
         return Subject.NONE;
     }
 
-    /// One whose caller need not wait for the answer.
+    /// A request that can be answered asynchronously.
     sealed interface Pipelined<R> extends Request<R> permits KeyRequest.Update, KeyRequest.Read {}
 
-    /// One whose answer is read as it comes, and ends when the last entry is read.
+    /// A request whose result is a stream. It ends when the last entry is read.
     sealed interface Streamed extends Request<Stream<Entry>>
             permits KeyRequest.StreamRange, KeyRequest.StreamFound, IndexRequest.LookUp {}
 }

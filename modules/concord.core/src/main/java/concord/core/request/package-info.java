@@ -1,2 +1,2 @@
-/// What a member can be asked, as values, and those who answer.
+/// Requests as values, and the interface of their handlers.
 package concord.core.request;

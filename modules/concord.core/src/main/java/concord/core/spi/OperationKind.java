@@ -10,7 +10,7 @@ import concord.core.Mutation;
 import concord.core.Put;
 import concord.core.Touch;
 
-/// What can be asked of a member. The same on every way in.
+/// The kinds of operations, the same for every protocol.
 public enum OperationKind {
     /// One key is set.
     KV_PUT("kv.put", WRITE),
@@ -32,19 +32,19 @@ public enum OperationKind {
     KV_STREAM("kv.stream", READ),
     /// The keys of a range are counted.
     KV_COUNT("kv.count", READ),
-    /// A page of what a query finds is read.
+    /// A page of query results is read.
     QUERY_LIST("query.list", READ),
-    /// What a query finds is read as a stream.
+    /// Query results are streamed.
     QUERY_STREAM("query.stream", READ),
-    /// What a query finds is counted.
+    /// Query results are counted.
     QUERY_COUNT("query.count", READ),
     /// A query is explained.
     QUERY_EXPLAIN("query.explain", READ),
-    /// What a query finds is deleted.
+    /// Query results are deleted.
     QUERY_DELETE("query.delete", WRITE),
-    /// A watch is begun.
+    /// A watch is opened.
     WATCH_OPEN("watch.open", READ),
-    /// History is forgotten.
+    /// History is compacted.
     HISTORY_COMPACT("history.compact", ADMIN),
     /// An index is created.
     INDEX_CREATE("index.create", ADMIN),
@@ -80,21 +80,21 @@ public enum OperationKind {
     CLUSTER_TRANSFER("cluster.transfer", ADMIN),
     /// The members' states are compared.
     CLUSTER_COMPARE("cluster.compare", ADMIN),
-    /// A token is made.
+    /// A token is created.
     TOKEN_CREATE("token.create", ADMIN),
     /// A token is revoked.
     TOKEN_REVOKE("token.revoke", ADMIN),
-    /// A token is looked at.
+    /// A token is read.
     TOKEN_GET("token.get", READ),
-    /// All tokens are looked at.
+    /// Tokens are listed.
     TOKEN_LIST("token.list", READ),
-    /// A role is made or changed.
+    /// A role is created or changed.
     ROLE_PUT("role.put", ADMIN),
     /// A role is removed.
     ROLE_DROP("role.drop", ADMIN),
-    /// A role is looked at.
+    /// A role is read.
     ROLE_GET("role.get", READ),
-    /// All roles are looked at.
+    /// Roles are listed.
     ROLE_LIST("role.list", READ),
     /// A backup is made.
     BACKUP_CREATE("backup.create", ADMIN),
@@ -112,9 +112,9 @@ public enum OperationKind {
     AUDIT_VERIFY("audit.verify", ADMIN),
     /// The audit trail is counted.
     AUDIT_STATS("audit.stats", ADMIN),
-    /// Another file of the audit trail is begun.
+    /// The audit trail is rotated.
     AUDIT_ROTATE("audit.rotate", ADMIN),
-    /// Somebody was not let in, or calls too often. Whoever was let in is named by what he does.
+    /// A login is rejected or rate-limited. Successful logins appear only through their operations.
     AUTH_LOGIN("auth.login", AUTH);
 
     private final String text;
@@ -134,19 +134,19 @@ public enum OperationKind {
         };
     }
 
-    /// What an operation does.
+    /// The category of an operation.
     public enum Nature {
         /// It changes nothing.
         READ,
         /// It changes entries or leases.
         WRITE,
-        /// It changes who may do what, who the members are, or how the store works.
+        /// It changes permissions, membership or the configuration of the store.
         ADMIN,
-        /// It decides who somebody is.
+        /// It authenticates a caller.
         AUTH
     }
 
-    /// What it does.
+    /// The category of this operation.
     public Nature nature() {
         return nature;
     }

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What an operation is about: keys, or something with a name.
+/// The subject of an operation: keys, or a named object.
 ///
-/// @param key the first key, or the first that a range could have
-/// @param keys how many keys it names; 0 for a range
-/// @param name of the index, member, token, role, backup or lease, as the caller gave it
+/// @param key the first key, or the lower bound of a range
+/// @param keys the number of keys named; 0 for a range
+/// @param name the index, member, token, role, backup or lease, as the caller named it
 public record Subject(Optional<Key> key, int keys, Optional<String> name) {
 
-    /// No valid name is longer, but a call is seen before it is held against the rules.
+    /// No valid name is longer, but a request is observed before it is validated.
     private static final int NAME_MAX = 255;
 
     /// Nothing in particular.
@@ -40,7 +40,7 @@ public record Subject(Optional<Key> key, int keys, Optional<String> name) {
         return new Subject(range.from(), 0, Optional.empty());
     }
 
-    /// What operations are about.
+    /// The keys of a list of operations.
     public static Subject ofOperations(List<? extends Operation> operations) {
         return new Subject(
                 operations.stream().flatMap(Subject::key).findFirst(),
@@ -48,7 +48,7 @@ public record Subject(Optional<Key> key, int keys, Optional<String> name) {
                 Optional.empty());
     }
 
-    /// What a transaction is about: what it compares, and both of its branches.
+    /// The keys of a transaction's compares and of both branches.
     public static Subject of(Txn txn) {
         Stream<Key> keys =
                 Stream.concat(
@@ -69,8 +69,8 @@ public record Subject(Optional<Key> key, int keys, Optional<String> name) {
         };
     }
 
-    /// Something with a name. What is too long for one is cut and ends in `…`, and the secret of a
-    /// token is left out: a log or a trail is no place for either.
+    /// A named object. An overlong name is truncated with `…`, and token secrets are masked to keep
+    /// them out of logs.
     public static Subject named(String name) {
         return new Subject(Optional.empty(), 0, Optional.of(cut(Secrets.hidden(name))));
     }

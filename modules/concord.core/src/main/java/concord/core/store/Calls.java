@@ -15,11 +15,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// How requests go through the engine of a member: writes are proposed, reads wait for its barrier,
-/// and a caller that is not answered in time is told what is known of the outcome.
+/// Sends requests through the engine: writes are proposed, reads wait for the read barrier. A
+/// timeout reports whether the write may have taken effect.
 ///
-/// @param engine carries them
-/// @param limits hold them against the settings
+/// @param engine replicates the writes
+/// @param limits the limits on their size
 public record Calls(Engine engine, Limits limits) {
 
     /// Calls through an engine, with the limits of the settings.
@@ -60,7 +60,7 @@ public record Calls(Engine engine, Limits limits) {
         return await(pending, timeout, start, pending);
     }
 
-    /// Proposes a command for a caller who does not wait for its answer, only for room.
+    /// Proposes a command asynchronously. Blocks only while the write queue is full.
     <R> CompletableFuture<R> propose(
             Command command, Function<Reply, R> answer, Duration timeout, long patienceNanos) {
         var pending = new Pending<>(command, answer, timeout);
@@ -69,7 +69,7 @@ public record Calls(Engine engine, Limits limits) {
         return pending;
     }
 
-    /// Why a read was not served in time: that there is no leader is another thing than slowness.
+    /// The failure of a read that timed out, distinguishing a missing leader from slowness.
     private ConcordException unread(Duration timeout) {
         return engine.status()
                 .problem()
@@ -79,7 +79,7 @@ public record Calls(Engine engine, Limits limits) {
                 .orElseGet(() -> ConcordException.Timeout.ofRead(timeout));
     }
 
-    /// What is known of a write that was not answered in time.
+    /// Withdraws a write that timed out, if possible, and returns its failure.
     private ConcordException unanswered(Pending<?> pending, Duration timeout) {
         if (!engine.withdraw(pending)) {
             return ConcordException.Timeout.ofWrite(timeout);

@@ -25,7 +25,7 @@ public final class Compressor {
         this.level = settings.get(Settings.COMPRESSION_LEVEL);
     }
 
-    /// What it has done.
+    /// The totals since the member started.
     public CompressionStatistics statistics() {
         return new CompressionStatistics(values.sum(), bytesBefore.sum(), bytesAfter.sum());
     }

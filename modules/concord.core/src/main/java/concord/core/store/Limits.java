@@ -13,11 +13,11 @@ import concord.core.spi.Proposal;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// The limits that depend on settings, held against requests before anything is proposed.
+/// Configured limits, checked before a request is proposed.
 ///
-/// @param own the largest value by the settings
+/// @param own the largest value that this member accepts
 /// @param common the largest value that all members accept
-/// @param batchMax the most operations of a batch
+/// @param batchMax the most operations in a batch
 public record Limits(long own, LongSupplier common, int batchMax) {
 
     static Limits of(Settings settings, Engine engine) {
@@ -31,9 +31,8 @@ public record Limits(long own, LongSupplier common, int batchMax) {
         return Math.min(own, common.getAsLong());
     }
 
-    /// Holds all that a request has against what an entry of the log carries. Its values were
-    /// checked one by one; with keys, conditions and the other branch of a transaction they may be
-    /// more.
+    /// Checks that the whole request fits a log entry. Values that pass one by one may exceed it
+    /// together with keys, conditions and the other branch of a transaction.
     void check(Proposal proposal) {
         long most = valueMaxBytes() + Proposal.BESIDE_VALUE_MAX_BYTES;
         if (proposal.length() > most) {

@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Carries requests out: the member of this process, without restrictions.
+/// Executes requests on the local member, without access checks.
 public final class LocalHandler implements Handler {
 
     private final StoreMachine machine;
@@ -45,14 +45,8 @@ public final class LocalHandler implements Handler {
     private final Optional<AuditTrail> trail;
     private final Supplier<Status> status;
 
-    /// @param machine is looked at
-    /// @param calls go through the engine
-    /// @param watches wakes those who watch
-    /// @param compressor makes values smaller
-    /// @param settings those of the member
-    /// @param backups its backups
-    /// @param trail its audit trail, where it keeps one
-    /// @param status what it knows of itself
+    /// @param trail the audit trail, if enabled
+    /// @param status supplies the member's status
     public LocalHandler(
             StoreMachine machine,
             Calls calls,
@@ -76,7 +70,7 @@ public final class LocalHandler implements Handler {
         return Instant.ofEpochMilli(Math.max(machine.timeMillis(), calls.engine().timeMillis()));
     }
 
-    /// The tokens, for the first one.
+    /// The tokens, for creating the root token.
     public LocalTokens tokens() {
         return tokens;
     }
@@ -226,7 +220,7 @@ public final class LocalHandler implements Handler {
         return calls.write(command, LocalHandler::changed, context.timeout());
     }
 
-    /// What a write has come to that says no more than how many there were.
+    /// The count and revision of a reply.
     static Changed changed(Reply reply) {
         return switch (reply) {
             case Reply.Counted(long count, long revision) -> new Changed(count, revision);

@@ -33,8 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Answers what is asked of keys: checks it, proposes writes to the engine, and reads the machine
-/// behind the engine's barrier.
+/// Executes requests about keys: validates them, proposes writes, and reads the state machine after
+/// the read barrier.
 final class LocalKeys {
 
     private final StoreMachine machine;
@@ -99,7 +99,7 @@ final class LocalKeys {
         };
     }
 
-    /// What the caller of a write of one command gets.
+    /// The result of a mutation or a transaction.
     private static Object answer(Reply reply) {
         return switch (reply) {
             case Reply.ToWrite(var effect) -> effect;
@@ -191,10 +191,9 @@ final class LocalKeys {
         return watches.watch(watch);
     }
 
-    /// A caller that goes on behind what it has read asks for the next revision at most. One that
-    /// is farther ahead, even of all that was ever acknowledged, was read from what this store is
-    /// no more: it was recovered from one member, or began anew. Waiting for it would hide what
-    /// comes before.
+    /// A resuming watch starts at the next revision at most. A later one comes from another
+    /// history: the cluster was recovered from one member, or created again. Waiting for that
+    /// revision would skip the changes before it.
     private void requireNear(long from, Context context) {
         if (context.consistency() != Consistency.EVENTUAL && from > nextRevision()) {
             calls.awaitBarrier(context.reading(Consistency.STRONG));

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Answers what is asked of tokens.
+/// Executes requests about tokens.
 ///
-/// @param calls go through the engine
-/// @param machine is looked at
+/// @param calls proposes the writes
+/// @param machine holds the tokens
 /// @param clock log time
 public record LocalTokens(Calls calls, StoreMachine machine, Supplier<Instant> clock) {
 
@@ -33,7 +33,7 @@ public record LocalTokens(Calls calls, StoreMachine machine, Supplier<Instant> c
     private static final Comparator<Token> AS_THEY_WERE_MADE =
             Comparator.comparing(Token::createdAt).thenComparing(Token::id);
 
-    /// A secret that nobody can guess: 32 random bytes.
+    /// A new secret of 32 random bytes.
     public static String newSecret() {
         byte[] bytes = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(bytes);

@@ -32,10 +32,10 @@ public final class Ticker implements AutoCloseable {
     private final MemoryBounds own;
     private final Thread thread;
 
-    /// What it keeps to; another one when the members allow for more or less memory.
+    /// The history limits, which change with the members' memory limits.
     private volatile HistoryBounds bounds;
 
-    /// What the sleeping thread waits for, so that an entry applied wakes it only when it has to.
+    /// The deadline that the thread sleeps for. Only an earlier one wakes it.
     private volatile long sleepsUntil;
 
     private volatile boolean closed;
@@ -107,7 +107,7 @@ public final class Ticker implements AutoCloseable {
 
     private void sleep(long millis) {
         sleepsUntil = engine.timeMillis() + millis;
-        // A deadline that came up between the look and the note is not slept over.
+        // Checks again: an earlier deadline may have been added in between.
         if (!isEarlier(sleepsUntil)) {
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(millis));
         }
