@@ -1,5 +1,6 @@
 package concord.core.machine;
 
+import java.util.concurrent.locks.LockSupport;
 import concord.core.ConcordException;
 import concord.core.command.Codec;
 import concord.core.command.Command;
@@ -25,6 +26,7 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
     private final TraceContext trace = TraceContext.current();
     private final int length;
     private @Nullable Reply reply;
+    private volatile @Nullable Thread waiter;
 
     /// @param view converts the reply to the caller's result
     /// @param timeout the timeout of an asynchronous call; null if the caller blocks
@@ -33,6 +35,11 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
         this.length = Codec.length(command);
         this.view = view;
         this.timeout = timeout;
+    }
+
+    /// Has a thread unparked when the engine completes or fails this command.
+    public void unparkWhenDone(Thread thread) {
+        waiter = thread;
     }
 
     Command command() {
@@ -88,6 +95,7 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
             fail(refused.exception());
         } else {
             complete(view.apply(answer));
+            LockSupport.unpark(waiter);
         }
     }
 
@@ -100,5 +108,6 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
     @Override
     public void fail(ConcordException failure) {
         completeExceptionally(failure);
+        LockSupport.unpark(waiter);
     }
 }

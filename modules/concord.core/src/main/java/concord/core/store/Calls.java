@@ -20,11 +20,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param engine replicates the writes
 /// @param limits the limits on their size
-public record Calls(Engine engine, Limits limits) {
+/// @param timer spares blocked writers a timer of their own
+public record Calls(Engine engine, Limits limits, SharedTimer timer) {
 
     /// Calls through an engine, with the limits of the settings.
     public Calls(Engine engine, Settings settings) {
-        this(engine, Limits.of(settings, engine));
+        this(engine, Limits.of(settings, engine), new SharedTimer());
     }
 
     /// Waits until the local state holds all that a read must see.
@@ -57,6 +58,9 @@ public record Calls(Engine engine, Limits limits) {
         var pending = new Pending<>(command, answer, null);
         limits.check(pending);
         engine.propose(pending, timeout.toNanos());
+        if (timeout.toNanos() - (System.nanoTime() - start) > SharedTimer.PERIOD.toNanos()) {
+            timer.await(pending);
+        }
         return await(pending, timeout, start, pending);
     }
 
