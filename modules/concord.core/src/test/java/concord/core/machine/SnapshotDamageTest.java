@@ -142,20 +142,20 @@ class SnapshotDamageTest {
                         out.writeByte(0);
                         out.writeInt(0);
                     });
-            says("do not fit", image);
+            says("are inconsistent", image);
         }
     }
 
     @Test
     void aRefusalSaysWhatIsWrong() throws IOException {
-        says("not a snapshot of Concord", "CONCORDE".getBytes(StandardCharsets.US_ASCII));
+        says("not a Concord snapshot", "CONCORDE".getBytes(StandardCharsets.US_ASCII));
         says("run a version that knows it", Frames.image(new byte[] {0, 9, 2}));
         says("has format 1", Frames.image(new byte[] {0, 1, 2}));
         says("3 parts, not 5", Frames.image(new byte[] {0, 2, 3}));
         says("part 9, not 1", Frames.image(new byte[] {0, 2, 5, 9}));
         says("ends too early", Frames.image(new byte[] {0, 2, 5, 1}));
         byte[] content = Frames.contentOf(image());
-        says("more follows", Frames.image(Arrays.copyOf(content, content.length + 1)));
+        says("unexpected data after the end", Frames.image(Arrays.copyOf(content, content.length + 1)));
     }
 
     @Test
