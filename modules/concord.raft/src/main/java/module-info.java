@@ -18,8 +18,6 @@ module concord.raft {
 
     exports concord.raft.net to
             org.apache.ratis; // Ratis instantiates a transport by class name
-    exports concord.raft.solo to
-            org.apache.ratis; // the same
     exports concord.raft.discovery to
             concord.multicast; // the service that it provides
     exports concord.raft.peer to

@@ -33,6 +33,13 @@ import concord.raft.read.ReadBarrier;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.server.Transport;
+
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,14 +53,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
 
 /// Runs Raft as a member of a networked cluster.
-final class ClusterMode extends RaftMode implements ClusterView {
+final class ClusterMode extends RatisMode implements ClusterView {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
@@ -171,12 +173,12 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    Optional<Path> segments() {
+    public Optional<Path> segments() {
         return known.map(directory::segments);
     }
 
     @Override
-    void start() throws IOException {
+    public void start() throws IOException {
         known.ifPresent(it -> id = it);
         raft.start();
         if (known.isPresent()) {
@@ -222,7 +224,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    void awaitReady(Supplier<@Nullable String> stopped) {
+    public void awaitReady(Supplier<@Nullable String> stopped) {
         long end = System.nanoTime() + READY_LIMIT_NANOS;
         while (stopped.get() == null && System.nanoTime() < end) {
             try {
@@ -253,7 +255,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    void watch() {
+    public void watch() {
         noteMembers();
         router.watch();
         maintenance.tick();
@@ -272,7 +274,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    CompletableFuture<Void> barrier(Consistency level) {
+    public CompletableFuture<Void> barrier(Consistency level) {
         return barrier.pass(level);
     }
 
@@ -343,7 +345,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    Cluster cluster() {
+    public Cluster cluster() {
         RaftCluster now = cluster;
         if (now == null) {
             throw new ConcordException.Unavailable("this member has not joined a cluster yet");
@@ -352,7 +354,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    void membersChanged(RaftConfiguration configuration) {
+    public void membersChanged(RaftConfiguration configuration) {
         removal.applied(configuration);
         super.membersChanged(configuration);
     }
@@ -360,7 +362,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     /// Ratis closes a member that it knows was removed. A member that merely stops hearing from its
     /// leader has to detect its removal itself.
     @Override
-    Optional<Throwable> failure() {
+    public Optional<Throwable> failure() {
         return removalDetector.tick(raft.failure(), maintenance.shouldAskWhyNoLeader());
     }
 
@@ -395,7 +397,7 @@ final class ClusterMode extends RaftMode implements ClusterView {
     }
 
     @Override
-    void leave() {
+    public void leave() {
         leadershipTransfer.leave();
     }
 

@@ -35,6 +35,10 @@ import concord.raft.peer.Leadership;
 import concord.raft.read.AppliedIndex;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
+
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,14 +50,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
 
 /// The engine of a durable member: group committer, Ratis and state machine.
 ///
 /// A batch goes from the committer to Ratis' division on the leader, is fsynced to the logs, and is
 /// applied by [LogMachine] on every member. Its futures complete on the proposing member, on a
-/// dedicated thread.
+/// dedicated thread. A standalone member takes a shorter path: [SoloMode].
 ///
 /// Fail-stop: an entry that cannot be applied or written stops the member. It then serves nothing,
 /// and reports the reason in [#status], in every error and to the observer.
@@ -143,22 +145,22 @@ final class RaftEngine implements Engine, LogListener {
                         observer);
         this.applied = new AppliedIndex(readCompleter);
         this.check = new StateCheck(machine);
+        var components =
+                new RaftMode.Components(
+                        committer,
+                        logMachine,
+                        applied,
+                        check,
+                        steps,
+                        clock,
+                        readCompleter,
+                        observer,
+                        common,
+                        this::stopBecause);
         this.mode =
-                RaftMode.open(
-                        settings,
-                        surroundings,
-                        directory,
-                        new RaftMode.Components(
-                                committer,
-                                logMachine,
-                                applied,
-                                check,
-                                steps,
-                                clock,
-                                readCompleter,
-                                observer,
-                                common,
-                                this::stopBecause));
+                NetworkSettings.isAlone(settings)
+                        ? new SoloMode(settings, directory, components)
+                        : new ClusterMode(settings, surroundings, directory, components);
         // Created last, because it stays registered with the JVM until it is closed.
         this.heap = new HeapGuard(committer.budget());
     }
@@ -243,7 +245,7 @@ final class RaftEngine implements Engine, LogListener {
     @Override
     public void onTimed(long index, int commands, long nanos) {
         if (!started) {
-            long last = mode.raft().lastLogIndex();
+            long last = mode.lastLogIndex();
             startupHeap.require(index < last ? (double) index / last : 1);
         }
         observer.on(new Event.Applied(index, commands, nanos));

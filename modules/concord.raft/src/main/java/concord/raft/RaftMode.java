@@ -1,40 +1,30 @@
 package concord.raft;
 
 import concord.core.Cluster;
-import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.Settings;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Observer;
-import concord.core.spi.Surroundings;
 import concord.raft.apply.LogClock;
 import concord.raft.apply.LogMachine;
 import concord.raft.apply.StateCheck;
 import concord.raft.commit.GroupCommitter;
-import concord.raft.commit.Router;
 import concord.raft.commit.TraceSteps;
-import concord.raft.config.NetworkSettings;
-import concord.raft.disk.DataDirectory;
 import concord.raft.form.CommonCapabilities;
 import concord.raft.read.AppliedIndex;
-import concord.raft.read.ReadBarrier;
-import concord.raft.server.RaftMember;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
 /// The way Raft runs: standalone, or as a member of a networked cluster.
-abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
+interface RaftMode extends AutoCloseable {
 
     /// The engine components that a mode uses.
     ///
@@ -53,184 +43,72 @@ abstract class RaftMode implements ReadBarrier.Raft, AutoCloseable {
             CommonCapabilities common,
             Consumer<String> stop) {}
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
-    private static final long TELL_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private final LogClock clock;
-    private final CompletableFuture<Void> led = new CompletableFuture<>();
-    private volatile boolean leading;
-    private volatile long lastReplayed = Long.MAX_VALUE;
-    private boolean isClosed;
-
-    /// @param clock log time, which the leader drives
-    RaftMode(LogClock clock) {
-        this.clock = clock;
-    }
-
-    /// Creates the mode that the settings select.
-    static RaftMode open(
-            Settings settings,
-            Surroundings surroundings,
-            DataDirectory directory,
-            Components member)
-            throws IOException {
-        return NetworkSettings.isAlone(settings)
-                ? new SoloMode(settings, directory, member)
-                : new ClusterMode(settings, surroundings, directory, member);
-    }
-
-    abstract RaftMember raft();
-
-    abstract Router router();
-
     /// The log directory, if this member already belongs to a cluster.
-    abstract Optional<Path> segments();
+    Optional<Path> segments();
 
     /// Starts Raft. Blocks until a cluster is formed or joined.
-    abstract void start() throws IOException;
+    void start() throws IOException;
 
-    /// Waits until the member is ready to serve, or until startup should continue without a leader.
-    ///
-    /// @param stopped supplies the reason the member stopped, or null while it runs
-    abstract void awaitReady(Supplier<@Nullable String> stopped);
+    CompletableFuture<Void> barrier(Consistency level);
 
-    /// Runs periodic maintenance. Called by one thread.
-    abstract void watch();
+    Cluster cluster();
 
-    abstract CompletableFuture<Void> barrier(Consistency level);
+    long term();
 
-    abstract Cluster cluster();
-
-    /// The failure, if Raft has stopped on its own.
-    abstract Optional<Throwable> failure();
-
-    @Override
-    public final boolean isLeading() {
-        return leading;
-    }
-
-    @Override
-    public OptionalLong leads() {
-        return leading ? raft().leads() : OptionalLong.empty();
-    }
-
-    @Override
-    public final long committedIndex() {
-        return raft().committedIndex();
-    }
-
-    /// Called when this member is elected and ready. It acts as leader once it knows the log time.
-    final void elected() {
-        if (raft().leads().isPresent()) {
-            var _ = learnTime().thenRun(() -> leading(true));
-        }
-    }
-
-    /// Called when this member loses leadership.
-    final void deposed() {
-        leading(false);
-    }
-
-    /// Completes, within a short timeout, when this member can provide the log time.
-    abstract CompletableFuture<Void> learnTime();
-
-    private void leading(boolean begins) {
-        synchronized (led) {
-            leading = begins;
-            if (begins && raft().leads().isEmpty()) {
-                leading = false; // leadership was lost before this notification
-            }
-            if (leading) {
-                clock.lead();
-                led.complete(null);
-            }
-        }
-        router().update();
-    }
-
-    /// Called when Raft has started. The member may have been elected before [#raft] knew its
-    /// group, and that notification is not repeated.
-    final void started() {
-        lastReplayed = raft().lastLogIndex();
-        elected();
-    }
+    /// The index of the last entry in the log, or -1.
+    long lastLogIndex();
 
     /// Whether an entry was in the log when this member started.
-    final boolean isReplayed(long index) {
-        return index <= lastReplayed;
-    }
+    boolean isReplayed(long index);
 
-    /// Waits until this member leads or has stopped, logging replay progress.
-    ///
-    /// @return false on timeout
-    final boolean awaitLeading(Supplier<@Nullable String> stopped, long limitNanos) {
-        long start = System.nanoTime();
-        long told = start;
-        while (stopped.get() == null && !led.isDone()) {
-            long now = System.nanoTime();
-            if (now - start > limitNanos) {
-                return false;
-            }
-            if (now - told > TELL_EVERY_NANOS) {
-                told = now;
-                LOG.log(
-                        System.Logger.Level.INFO,
-                        "Replaying the log: at index {0,number,#} of {1,number,#}.",
-                        raft().status(Optional.empty()).appliedIndex(),
-                        raft().lastLogIndex());
-            }
-            try {
-                led.get(50, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ConcordException.OpenFailed("interrupted while opening", e);
-            } catch (ExecutionException | TimeoutException e) {
-                LOG.log(System.Logger.Level.TRACE, "not leading yet");
-            }
-        }
-        return true;
-    }
-
-    /// Called when the leader changes.
-    final void changed() {
-        router().update();
-    }
-
-    /// A configuration was applied.
-    void membersChanged(RaftConfiguration configuration) {
-        changed();
-    }
-
-    final void beginSession(long known) {
-        router().beginSession(known);
-    }
-
-    final long term() {
-        return raft().term();
-    }
-
-    final void purgeLog(long index) {
-        raft().purgeLog(index);
-    }
+    /// The reason why there is no leader; empty if there is one.
+    Optional<String> noLeaderReason();
 
     /// Raft's status.
     ///
     /// @param problem any other reason why the member cannot serve
-    final EngineStatus status(Optional<String> problem) {
-        return raft().status(noLeaderReason().or(() -> problem));
-    }
+    EngineStatus status(Optional<String> problem);
 
-    /// Transfers leadership, if held, before the member closes.
-    void leave() {}
+    /// Renumbers the batches in flight, in a session above one that the log already has.
+    void beginSession(long known);
 
-    abstract void end();
+    /// Purges the log up to an index that a durable snapshot covers.
+    void purgeLog(long index) throws IOException;
 
     /// Stops Raft. A second call waits for the first, because only then are the files released.
     @Override
-    public final synchronized void close() {
-        if (!isClosed) {
-            isClosed = true;
-            end();
-        }
+    void close();
+
+    // The rest concerns elections and other members, so a standalone member ignores it.
+
+    /// Called when [#start] has returned.
+    default void started() {}
+
+    /// Waits until the member is ready to serve, or until startup should continue without a leader.
+    ///
+    /// @param stopped supplies the reason the member stopped, or null while it runs
+    default void awaitReady(Supplier<@Nullable String> stopped) {}
+
+    /// Runs periodic maintenance. Called by one thread.
+    default void watch() {}
+
+    /// The failure, if Ratis has stopped on its own.
+    default Optional<Throwable> failure() {
+        return Optional.empty();
     }
+
+    /// Called when this member is elected and ready.
+    default void elected() {}
+
+    /// Called when this member loses leadership.
+    default void deposed() {}
+
+    /// Called when the leader changes.
+    default void changed() {}
+
+    /// Called when a configuration is applied.
+    default void membersChanged(RaftConfiguration configuration) {}
+
+    /// Transfers leadership, if held, before the member closes.
+    default void leave() {}
 }

@@ -3,35 +3,47 @@ package concord.raft;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Role;
 import concord.core.Settings;
-import concord.raft.commit.Router;
+import concord.core.spi.Engine.EngineStatus;
+import concord.core.spi.Event;
+import concord.raft.apply.LogMachine;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.OfflineGroup;
+import concord.raft.disk.RepairAdvice;
+import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.form.Agreement;
 import concord.raft.form.ClusterId;
 import concord.raft.members.SoloCluster;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
+import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
-import concord.raft.read.ReadBarrier;
-import concord.raft.server.RaftMember;
-import concord.raft.server.Transport;
+import concord.raft.server.RatisConfiguration;
+import concord.raft.solo.SoloWriter;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
 
 /// Runs Raft standalone: the member opens no port and is its own majority.
 ///
 /// A data directory that belongs to a larger cluster is rejected. The member would wait for the
 /// others forever or, if its log does not name them yet, become a second cluster with the same id.
-final class SoloMode extends RaftMode {
+final class SoloMode implements RaftMode {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
@@ -40,11 +52,17 @@ final class SoloMode extends RaftMode {
     private final ClusterId id;
     private final boolean isNew;
     private final Cluster cluster;
-    private final RaftMember raft;
-    private final Router router;
+    private final Components member;
+    private final LogMachine machine;
+    private final long entryMaxBytes;
+    private volatile @Nullable SoloWriter writer;
+    private long logEnd = -1;
+    private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
 
     SoloMode(Settings settings, DataDirectory directory, Components member) throws IOException {
-        super(member.clock());
+        this.member = member;
+        this.machine = member.logMachine();
+        this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         String node = settings.get(Settings.NODE_ID);
         // The address is unused now, but other members may be added later.
         this.self = new Peer(node, new Endpoint("127.0.0.1", settings.get(RaftSettings.PORT)));
@@ -62,50 +80,79 @@ final class SoloMode extends RaftMode {
             new GroupFiles(directory, id).prepare(List.of(self));
         }
         member.common().members(List.of(node));
-        this.raft =
-                new RaftMember(
-                        node,
-                        directory.raft(),
-                        member.logMachine(),
-                        Transport.solo(settings, directory.raft()));
-        this.router =
-                new Router(
-                        raft::submit,
-                        member.committer(),
-                        new Links(node, () -> "", null, 0),
-                        this,
-                        member.common());
     }
 
     @Override
-    RaftMember raft() {
-        return raft;
-    }
-
-    @Override
-    Router router() {
-        return router;
-    }
-
-    @Override
-    Optional<Path> segments() {
+    public Optional<Path> segments() {
         return isNew ? Optional.empty() : Optional.of(directory.segments(id));
     }
 
     @Override
-    void start() throws IOException {
+    public synchronized void start() throws IOException {
         if (isNew) {
             directory.join(id);
             new GroupFiles(directory, id).prepare(List.of(self));
         }
-        raft.start();
-        raft.join(id, List.of(self));
+        try (OfflineGroup group = OfflineGroup.open(directory.group(id), entryMaxBytes)) {
+            machine.open(group.storage());
+            // Before the replay: the log of a larger cluster may end in uncommitted entries.
+            RaftConfiguration members = requireAlone(group.configuration());
+            logEnd = group.lastIndex();
+            group.read(this::replay);
+            TermIndex applied = machine.lastWhole();
+            if (applied != null) { // otherwise the engine has been stopped, with the reason
+                lead(
+                        SoloLog.beginTerm(
+                                group,
+                                self.id(),
+                                members,
+                                logEnd,
+                                applied,
+                                RatisConfiguration.SEGMENT_BYTES));
+            }
+        }
+    }
+
+    private void replay(LogEntryProto entry) {
+        if (entry.getIndex() > machine.getLastAppliedTermIndex().getIndex()) {
+            machine.apply(entry);
+        }
+        if (System.nanoTime() - nextProgress > 0) {
+            nextProgress = System.nanoTime() + PROGRESS_NANOS;
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Replaying the log: at index {0,number,#} of {1,number,#}.",
+                    entry.getIndex(),
+                    logEnd);
+        }
+    }
+
+    private void lead(SoloLog log) {
+        var started =
+                new SoloWriter(log, machine, member.clock(), member.common().now().commandFormat());
+        writer = started;
+        machine.notifyTermIndexUpdated(log.term(), log.lastIndex());
+        member.clock().lead();
+        machine.lastOrigin(self.id()).ifPresent(last -> beginSession(last.session()));
+        member.committer().connect(started);
+        member.observer().on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
+    }
+
+    private RaftConfiguration requireAlone(Optional<RaftConfiguration> stored) {
+        if (stored.isEmpty()) {
+            throw new ConcordException.OpenFailed(
+                    "the list of members is missing from "
+                            + directory.segments(id)
+                            + ". Check that data.dir is complete. "
+                            + RepairAdvice.REBUILD);
+        }
         requireNone(
-                raft.configuration().map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
+                stored.get().getAllPeers().stream()
                         .map(peer -> peer.getId().toString())
                         .filter(peer -> !peer.equals(self.id()))
                         .sorted()
                         .toList());
+        return stored.get();
     }
 
     private void requireNone(List<String> others) {
@@ -121,55 +168,76 @@ final class SoloMode extends RaftMode {
         }
     }
 
-    /// There is no other member to ask.
+    /// Every acknowledged write is applied, and no other member can lead.
     @Override
-    CompletableFuture<Void> learnTime() {
+    public CompletableFuture<Void> barrier(Consistency level) {
         return PASSED;
     }
 
     @Override
-    void awaitReady(Supplier<@Nullable String> stopped) {
-        awaitLeading(stopped, Long.MAX_VALUE);
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    private Optional<SoloLog> log() {
+        return Optional.ofNullable(writer).map(SoloWriter::log);
     }
 
     @Override
-    void watch() {}
-
-    @Override
-    CompletableFuture<Void> barrier(Consistency level) {
-        return isLeading() || level == Consistency.EVENTUAL
-                ? PASSED // a standalone leader is its own quorum
-                : CompletableFuture.failedFuture(new ConcordException.Unavailable(NO_LEADER));
+    public long term() {
+        return log().map(SoloLog::term).orElse(0L);
     }
 
     @Override
-    public List<ReadBarrier.Electorate> electorates() {
-        return List.of();
+    public long lastLogIndex() {
+        return log().map(SoloLog::lastIndex).orElse(logEnd);
     }
 
     @Override
-    public Optional<Peer> otherLeader() {
-        return Optional.empty();
+    public boolean isReplayed(long index) {
+        return index <= logEnd;
     }
 
     @Override
     public Optional<String> noLeaderReason() {
-        return isLeading() ? Optional.empty() : Optional.of(NO_LEADER);
+        return writer == null ? Optional.of(Leadership.NO_LEADER) : Optional.empty();
     }
 
     @Override
-    Cluster cluster() {
-        return cluster;
+    public EngineStatus status(Optional<String> problem) {
+        long applied = machine.getLastAppliedTermIndex().getIndex(); // first: it must not be ahead
+        return new EngineStatus(
+                Role.LEADER,
+                Optional.of(self.id()),
+                term(),
+                lastLogIndex(),
+                applied,
+                noLeaderReason().or(() -> problem));
+    }
+
+    /// The whole log is applied before the first batch, so there is nothing to renumber.
+    @Override
+    public void beginSession(long known) {
+        member.committer().beginSession(known + 1);
     }
 
     @Override
-    Optional<Throwable> failure() {
-        return raft.failure();
+    public void purgeLog(long index) throws IOException {
+        SoloWriter now = writer;
+        if (now != null) {
+            now.log().purge(index);
+        }
     }
 
     @Override
-    void end() {
-        router.close();
-        raft.close();
+    public synchronized void close() {
+        SoloWriter now = writer;
+        try {
+            if (now != null) {
+                now.close();
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "the log was not closed cleanly", e);
+        }
     }
 }

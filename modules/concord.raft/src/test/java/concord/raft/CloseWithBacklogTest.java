@@ -4,20 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.core.Settings;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Machine;
 import concord.core.spi.Surroundings;
 import concord.testkit.Await;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A member may be closed while it has much to apply: after a long time away, or a replay. The log
 /// has all of it, so it is left to the next start.
@@ -51,7 +52,7 @@ class CloseWithBacklogTest {
         Engine member =
                 new RaftEngineProvider()
                         .open(
-                                Settings.builder().set(Settings.DATA_DIR, directory).build(),
+                                LogOwner.RATIS.settings(directory),
                                 new Tally(Machine.FIRST_FORMAT),
                                 event -> {
                                     if (event instanceof Event.Applied) {
@@ -61,6 +62,7 @@ class CloseWithBacklogTest {
                                     }
                                 },
                                 Surroundings.REAL);
+        Durable.await(() -> member.status().problem().isEmpty());
         long committed = member.status().commitIndex();
         member.propose(new Tally.Add(Machine.FIRST_FORMAT, BYTES), 0);
         Durable.await(() -> applied.size() == 1);

@@ -7,6 +7,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Written;
 import concord.core.spi.Event;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,10 +28,13 @@ public final class Durable {
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
 
     public Durable(Path directory) {
+        this(directory, LogOwner.SOLO);
+    }
+
+    public Durable(Path directory, LogOwner owner) {
         // Tests fill logs with zeros, which would not fill anything if they were deflated.
         this(
-                Settings.builder()
-                        .set(Settings.DATA_DIR, directory)
+                owner.settings(directory).toBuilder()
                         .set(Settings.COMPRESSION_MIN_BYTES, 256L << 20)
                         .build());
     }

@@ -19,6 +19,13 @@ import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
 import concord.core.spi.Surroundings;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -31,11 +38,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A member that cannot apply an entry stops: it answers nothing more, and says why.
+@ParameterizedClass
+@EnumSource(LogOwner.class)
 class FailStopTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);
@@ -44,10 +50,16 @@ class FailStopTest {
 
     @TempDir Path directory;
 
+    private final LogOwner owner;
+
+    FailStopTest(LogOwner owner) {
+        this.owner = owner;
+    }
+
     @Test
     void anEntryThatCannotBeAppliedStopsTheMember() {
         List<Event> events = new ArrayList<>();
-        Settings settings = Settings.builder().set(Settings.DATA_DIR, directory).build();
+        Settings settings = owner.settings(directory);
         try (Engine engine =
                 new RaftEngineProvider()
                         .open(
@@ -83,7 +95,7 @@ class FailStopTest {
     /// The member ends itself as soon as it knows, and Ratis takes its time to notice.
     @Test
     void aMemberThatHasStoppedEndsHoweverLateRaftNotices() {
-        Settings settings = Settings.builder().set(Settings.DATA_DIR, directory).build();
+        Settings settings = owner.settings(directory);
         try (Engine engine =
                 new RaftEngineProvider()
                         .open(
@@ -106,7 +118,7 @@ class FailStopTest {
     /// Ratis' log worker hits an unexpected error and dies silently.
     @Test
     void aRaftThatEndsByItselfStopsTheMember() throws IOException {
-        Durable member = new Durable(directory);
+        Durable member = new Durable(directory, owner);
         try (Concord concord = member.open()) {
             for (Path segment : Durable.list(member.log())) {
                 Files.delete(segment);
@@ -131,7 +143,7 @@ class FailStopTest {
     /// Ratis reads the log to its end before it stops, and the state would be in its way.
     @Test
     void aStartWhoseDataDoNotFitSaysSoAndGivesTheirMemoryBack() {
-        try (Concord concord = new Durable(directory).open()) {
+        try (Concord concord = new Durable(directory, owner).open()) {
             concord.store().put("a", ONE);
         }
         var noRoom = new ConcordException.OpenFailed("no room");
@@ -148,7 +160,7 @@ class FailStopTest {
                         released.set(true);
                     }
                 };
-        Settings settings = Settings.builder().set(Settings.DATA_DIR, directory).build();
+        Settings settings = owner.settings(directory);
         var refused =
                 assertThrows(
                         ConcordException.OpenFailed.class,

@@ -1,5 +1,6 @@
 package concord.core.command;
 
+import concord.core.Condition;
 import concord.core.Delete;
 import concord.core.Index;
 import concord.core.Mutation;
@@ -7,6 +8,8 @@ import concord.core.Operation;
 import concord.core.Query;
 import concord.core.Touch;
 import concord.core.Txn;
+
+import java.util.stream.Stream;
 
 /// A change of the store. Switches over commands have no `default`, so the compiler lists the
 /// places that must handle a new one.
@@ -44,6 +47,30 @@ public sealed interface Command
     private static boolean addsData(Operation operation) {
         return operation instanceof Mutation<?>
                 && !(operation instanceof Delete || operation instanceof Touch);
+    }
+
+    /// Whether this is an everyday write that compares no JSON, and so is applied without deep
+    /// recursion.
+    default boolean isFlat() {
+        if (this instanceof Transact(Txn txn)) {
+            return txn.compares().stream().allMatch(it -> isFlat(it.condition()))
+                    && Stream.concat(txn.success().stream(), txn.failure().stream())
+                            .allMatch(it -> isFlat(it));
+        }
+        return (this instanceof Write(var mutation) && isFlat(mutation))
+                || this instanceof Grant
+                || this instanceof KeepAlive;
+    }
+
+    private static boolean isFlat(Operation operation) {
+        return !(operation instanceof Mutation<?> mutation) || isFlat(mutation.condition());
+    }
+
+    private static boolean isFlat(Condition condition) {
+        return switch (condition) {
+            case Condition.Always _, Condition.Exists _, Condition.Numbered _ -> true;
+            case Condition.Valued _, Condition.Where _ -> false;
+        };
     }
 
     /// The oldest format that can hold it. A member that reads only older ones cannot apply it.

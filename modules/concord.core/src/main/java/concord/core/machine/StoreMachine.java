@@ -14,6 +14,9 @@ import concord.core.spi.Machine;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,7 +32,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The store as a state machine. One thread applies; any number read.
 public final class StoreMachine implements Machine {
@@ -261,6 +263,14 @@ public final class StoreMachine implements Machine {
     @Override
     public int reachedFormat() {
         return published.state.format;
+    }
+
+    /// Indexing a document recurses as deep as it is nested, and any entry may do some.
+    @Override
+    public boolean mayApplyOnCaller(Proposal proposal) {
+        return proposal.limitNanos() == Long.MAX_VALUE
+                && published.state.indexes.isEmpty()
+                && ((Pending<?>) proposal).command().isFlat();
     }
 
     @Override

@@ -83,4 +83,10 @@ public interface Machine {
 
     /// Releases the memory of the state. Called at most once, as the last call on the machine.
     default void release() {}
+
+    /// Whether the proposing thread may apply and complete this proposal itself, as the next entry.
+    /// That requires a blocking caller, and a command that needs little stack whatever the data.
+    default boolean mayApplyOnCaller(Proposal proposal) {
+        return false;
+    }
 }

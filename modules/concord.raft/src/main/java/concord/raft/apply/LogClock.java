@@ -1,6 +1,7 @@
 package concord.raft.apply;
 
 import concord.core.spi.Surroundings;
+
 import java.util.concurrent.TimeUnit;
 
 /// Log time: the clock by which keys and leases expire.
@@ -68,7 +69,7 @@ public final class LogClock {
     }
 
     /// On the leader: the timestamp for a new entry.
-    synchronized long stamp() {
+    public synchronized long stamp() {
         if (!known) {
             lead();
         }

@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.spi.Machine;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
+import concord.core.spi.Proposal;
 import concord.raft.commit.Batch;
 import concord.raft.commit.LogEntry;
 import concord.raft.commit.TraceSteps;
@@ -13,13 +14,7 @@ import concord.raft.disk.ReceivedSnapshots;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.Snapshots;
 import concord.raft.peer.RefusedEntry;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Collection;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -40,6 +35,15 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Adapts core's state machine to Ratis. Entries are applied in order and synchronously: a failed
 /// or late future would let Ratis continue without the entry.
@@ -91,14 +95,28 @@ public final class LogMachine extends BaseStateMachine
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
             throws IOException {
         super.initialize(server, groupId, storage);
-        Path group = storage.getStorageDir().getRoot().toPath();
-        this.received = new ReceivedSnapshots(group);
+        open(storage);
+        progress = new LogProgress(server, groupId, received.group());
+        getLifeCycle().startAndTransition(() -> {});
+    }
+
+    /// Loads the latest snapshot and checks that the log continues from it.
+    public void open(RaftStorage storage) throws IOException {
+        received = new ReceivedSnapshots(storage.getStorageDir().getRoot().toPath());
         received.deleteAll();
         snapshots.init(storage);
         load();
         snapshots.joinLog();
-        progress = new LogProgress(server, groupId, group);
-        getLifeCycle().startAndTransition(() -> {});
+    }
+
+    /// Whether the proposing thread may apply a proposal as the next entry.
+    public boolean mayApplyOnCaller(Proposal proposal) {
+        return machine.mayApplyOnCaller(proposal);
+    }
+
+    /// The origin of the last entry applied from a member.
+    public Optional<Origin> lastOrigin(String node) {
+        return machine.last(node);
     }
 
     private @Nullable TermIndex load() {
@@ -248,24 +266,34 @@ public final class LogMachine extends BaseStateMachine
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        apply(transaction.getLogEntry());
+        return DONE;
+    }
+
+    /// Applies the next committed entry. A failure stops the member through the listener.
+    public void apply(LogEntryProto entry) {
         synchronized (applyLock) {
-            return ended ? skip(transaction) : applyLocked(transaction);
+            if (ended) {
+                skip(entry);
+            } else if (entry.hasStateMachineLogEntry()) {
+                applyLocked(entry);
+            } else {
+                notifyTermIndexUpdated(entry.getTerm(), entry.getIndex());
+            }
         }
     }
 
     /// Skips an entry but reports it as applied. Ratis reads all committed entries before it
     /// closes, and would keep unapplied ones in memory.
-    private CompletableFuture<Message> skip(TransactionContext transaction) {
+    private void skip(LogEntryProto entry) {
         if (!hasSkipped) {
             hasSkipped = true;
             last = getLastAppliedTermIndex();
         }
-        updateLastAppliedTermIndex(TermIndex.valueOf(transaction.getLogEntry()));
-        return DONE;
+        updateLastAppliedTermIndex(TermIndex.valueOf(entry));
     }
 
-    private CompletableFuture<Message> applyLocked(TransactionContext transaction) {
-        LogEntryProto proto = transaction.getLogEntry();
+    private void applyLocked(LogEntryProto proto) {
         TermIndex at = TermIndex.valueOf(proto);
         try {
             ByteString data = proto.getStateMachineLogEntry().getLogData();
@@ -280,14 +308,14 @@ public final class LogMachine extends BaseStateMachine
                 listener.onCheck(at.getIndex());
             }
             listener.onAdvanced(at.getIndex());
-            return DONE;
         } catch (Throwable e) {
+            // Not rethrown: closing Ratis waits for this thread, and would hang if it threw.
             isPartial = true;
             end();
             if (e instanceof ConcordException.OpenFailed refused) {
                 machine.release(); // Ratis still reads the rest of the log, which needs heap
                 listener.onFailed(String.valueOf(refused.getMessage()), refused);
-                return DONE;
+                return;
             }
             listener.onFailed(
                     "entry "
@@ -297,8 +325,6 @@ public final class LogMachine extends BaseStateMachine
                             + "). No further entries are applied, to protect the data; please"
                             + " report this with the log",
                     e);
-            // Closing Ratis waits for this thread, and would hang if it threw.
-            return DONE;
         }
     }
 

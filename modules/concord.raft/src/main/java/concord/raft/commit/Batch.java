@@ -2,6 +2,7 @@ package concord.raft.commit;
 
 import concord.core.spi.Proposal;
 import concord.core.spi.TraceContext;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class Batch {
 
     /// The entry to send. Each attempt gets its own array: an earlier one may already be in a log,
     /// stamped with another leader's time.
-    byte[] attempt() {
+    public byte[] attempt() {
         if (sent) {
             sentAgain = true;
             return refused ? Arrays.copyOf(entry, headBytes) : entry.clone();
@@ -133,7 +134,7 @@ public final class Batch {
         return settled.compareAndSet(false, true);
     }
 
-    boolean isSettled() {
+    public boolean isSettled() {
         return settled.get();
     }
 

@@ -3,15 +3,18 @@ package concord.raft.commit;
 import concord.core.ConcordException;
 import concord.core.spi.Origin;
 import concord.core.spi.Proposal;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// Batches proposals, so that many of them share the cost of one Raft round.
 ///
@@ -45,9 +48,18 @@ public final class GroupCommitter {
 
     /// A connection to the leader.
     @FunctionalInterface
-    interface Connection {
+    public interface Connection {
         /// Sends a batch, which may be lost. Does not block.
         void submit(Batch batch);
+    }
+
+    /// A connection on which a lone caller can commit its proposal without another thread.
+    public interface DirectConnection extends Connection {
+        /// Whether the current thread may commit this proposal now. Does not block.
+        boolean acceptsDirect(Proposal proposal);
+
+        /// Commits and applies a batch on the current thread, or stops the member.
+        void commit(Batch batch);
     }
 
     private final Executor completer;
@@ -63,6 +75,12 @@ public final class GroupCommitter {
     private int expected;
 
     private boolean submitting;
+
+    /// Whether the last batch had several proposals, so that others are likely to follow.
+    private boolean concurrent;
+
+    /// The batch that its caller is committing, until it is applied.
+    private volatile @Nullable Batch direct;
 
     private @Nullable Connection connection;
 
@@ -92,11 +110,45 @@ public final class GroupCommitter {
             backlog.add(proposal, length);
             if (expected > 0 && backlog.openCount() >= expected) {
                 gathered.signalAll();
+            } else if (isAlone()
+                    && connection instanceof DirectConnection to
+                    && to.acceptsDirect(proposal)) {
+                commitDirectly(to, proposal);
             }
         } finally {
             lock.unlock();
         }
         pump();
+    }
+
+    /// Whether the proposal just added is the only one that waits.
+    private boolean isAlone() {
+        return !concurrent
+                && !submitting
+                && backlog.openCount() == 1
+                && !backlog.hasSealed()
+                && !inFlight.isFull()
+                && !inFlight.hasUnsettled();
+    }
+
+    /// Releases the lock meanwhile, so that other callers can fill the next batch or time out.
+    private void commitDirectly(DirectConnection to, Proposal proposal) {
+        backlog.seal();
+        Batch batch = Objects.requireNonNull(backlog.poll());
+        inFlight.launch(batch);
+        submitting = true;
+        direct = batch;
+        lock.unlock();
+        try {
+            to.commit(batch);
+        } finally {
+            lock.lock();
+            submitting = false;
+        }
+        if (direct == null) { // otherwise the member has stopped, which fails the batch
+            land(batch);
+            proposal.complete();
+        }
     }
 
     /// Submits the batches that are ready, unless another thread is already doing so.
@@ -143,6 +195,7 @@ public final class GroupCommitter {
         Batch next = backlog.poll();
         if (next != null) {
             inFlight.launch(next);
+            concurrent = next.proposals().size() > 1;
         }
         return next;
     }
@@ -157,7 +210,7 @@ public final class GroupCommitter {
     }
 
     /// Switches to a new connection and first resends the batches in flight.
-    void connect(Connection to) {
+    public void connect(Connection to) {
         lock.lock();
         try {
             connection = to;
@@ -195,6 +248,10 @@ public final class GroupCommitter {
     public void applied(Batch batch) {
         if (batch.settle()) {
             applied.incrementAndGet();
+            if (batch == direct) {
+                direct = null;
+                return;
+            }
             completer.execute(() -> {
                 batch.proposals().forEach(Proposal::complete);
                 leave(batch);
@@ -255,7 +312,7 @@ public final class GroupCommitter {
     /// Renumbers the in-flight batches in a new session, after the log turned out to hold a higher
     /// session, so that none of them was admitted. Call only while disconnected. Every rejected
     /// batch triggers a call; only the first has an effect.
-    void beginSession(long higher) {
+    public void beginSession(long higher) {
         lock.lock();
         try {
             inFlight.begin(higher);
@@ -264,11 +321,15 @@ public final class GroupCommitter {
         }
     }
 
+    private void land(Batch batch) {
+        inFlight.land(batch);
+        budget.release(batch.size());
+    }
+
     private void leave(Batch batch) {
         lock.lock();
         try {
-            inFlight.land(batch);
-            budget.release(batch.size());
+            land(batch);
             if (inFlight.isEmpty() && batch.proposals().size() > 1) {
                 long round = batch.waited(System.nanoTime());
                 gather(
@@ -357,7 +418,7 @@ public final class GroupCommitter {
     boolean isWaiting() {
         lock.lock();
         try {
-            return inFlight.all().stream().anyMatch(batch -> !batch.isSettled());
+            return inFlight.hasUnsettled();
         } finally {
             lock.unlock();
         }

@@ -1,10 +1,12 @@
 package concord.raft.commit;
 
 import concord.core.spi.Origin;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 
 /// Batches that were sent and are not yet applied, in sequence order. A new connection receives all
 /// of them again before anything else.
@@ -40,6 +42,11 @@ public final class InFlightBatches {
 
     boolean isEmpty() {
         return batches.isEmpty();
+    }
+
+    /// Whether a batch is still neither applied nor failed.
+    boolean hasUnsettled() {
+        return !batches.isEmpty() && !batches.stream().allMatch(Batch::isSettled);
     }
 
     boolean isFull() {

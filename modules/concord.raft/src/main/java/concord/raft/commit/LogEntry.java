@@ -2,6 +2,7 @@ package concord.raft.commit;
 
 import concord.core.ConcordException;
 import concord.core.spi.Origin;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -65,7 +66,7 @@ public record LogEntry(
     }
 
     /// Writes the command format into a header. Commands of older formats keep their encoding.
-    static void format(byte[] entry, int commandFormat) {
+    public static void format(byte[] entry, int commandFormat) {
         entry[FORMAT_OFFSET] = (byte) commandFormat;
     }
 

@@ -5,6 +5,20 @@ import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Position;
 import concord.raft.commit.LogEntry;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
+import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,29 +31,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.LogProtoUtils;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.SizeInBytes;
-import org.jspecify.annotations.Nullable;
 
 /// A Raft group on disk, read with Ratis' readers and without an election. All log entries are
-/// used, committed or not, because no majority is left to decide.
+/// used, committed or not, because this member alone decides.
 public final class OfflineGroup implements AutoCloseable {
 
     /// A closed segment and its last entry.
     private static final Pattern CLOSED = Pattern.compile("log_\\d+-(\\d+)");
 
-    private final RaftStorage storage;
+    private final RaftStorageImpl storage;
+    private final RaftStorageDirectory directory;
     private final SizeInBytes entryMaxBytes;
+    private long lastIndex = -1;
 
-    private OfflineGroup(RaftStorage storage, long entryMaxBytes) {
+    private OfflineGroup(RaftStorageImpl storage, long entryMaxBytes) {
         this.storage = storage;
+        this.directory = storage.getStorageDir();
         this.entryMaxBytes = SizeInBytes.valueOf(entryMaxBytes);
     }
 
@@ -50,6 +57,15 @@ public final class OfflineGroup implements AutoCloseable {
         return new OfflineGroup(
                 StoredMembership.storage(directory, RaftStorage.StartupOption.RECOVER),
                 entryMaxBytes);
+    }
+
+    public RaftStorageImpl storage() {
+        return storage;
+    }
+
+    /// The index of the last entry when the log was last read, or -1.
+    public long lastIndex() {
+        return lastIndex;
     }
 
     /// The stored term.
@@ -142,7 +158,7 @@ public final class OfflineGroup implements AutoCloseable {
     }
 
     /// Reads the log from its first entry to its last.
-    private void read(Consumer<LogEntryProto> entries) throws IOException {
+    public void read(Consumer<LogEntryProto> entries) throws IOException {
         Order order = new Order(entries);
         for (LogSegmentPath segment : segments()) {
             var _ =
@@ -158,6 +174,7 @@ public final class OfflineGroup implements AutoCloseable {
                 throw gap(order.last, Long.parseLong(closed.group(1)) + 1);
             }
         }
+        lastIndex = order.last;
     }
 
     private static final class Order {
@@ -177,7 +194,7 @@ public final class OfflineGroup implements AutoCloseable {
         }
     }
 
-    private static ConcordException.OpenFailed gap(long last, long next) {
+    static ConcordException.OpenFailed gap(long last, long next) {
         return new ConcordException.OpenFailed(
                 "the log is damaged: entry "
                         + next
@@ -201,12 +218,12 @@ public final class OfflineGroup implements AutoCloseable {
         return segments;
     }
 
-    private Path root() {
-        return storage.getStorageDir().getRoot().toPath();
+    Path root() {
+        return directory.getRoot().toPath();
     }
 
-    private Path current() {
-        return storage.getStorageDir().getCurrentDir().toPath();
+    Path current() {
+        return directory.getCurrentDir().toPath();
     }
 
     @Override

@@ -1,10 +1,11 @@
 package concord.raft.disk;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /// Parses a Ratis log segment to distinguish a torn write from disk corruption.
 ///
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// synced, was corrupted later; it may have been acknowledged, and must not be truncated silently.
 final class SegmentScan {
 
-    private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final int SECTOR_BYTES = 512;
     private static final int CRC_BYTES = Integer.BYTES;
     private static final byte TERM_TAG = 0x08;

@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,15 @@ record Segments(Path directory, List<Segment> all) {
     /// @param last the index of its last entry; [#OPEN] while it is appended to
     record Segment(Path path, long first, long last) {
         static final long OPEN = Long.MAX_VALUE;
+
+        static Segment open(Path directory, long first) {
+            return new Segment(directory.resolve("log_inprogress_" + first), first, OPEN);
+        }
+
+        /// Renames an open segment, which marks it as complete.
+        void closeAt(long last) throws IOException {
+            Files.move(path, path.resolveSibling("log_" + first + "-" + last));
+        }
 
         boolean isOpen() {
             return last == OPEN;

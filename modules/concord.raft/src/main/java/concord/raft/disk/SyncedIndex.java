@@ -36,6 +36,12 @@ final class SyncedIndex implements AutoCloseable {
         }
     }
 
+    /// Durably resets the index to [#UNKNOWN].
+    static void forget(Path group) throws IOException {
+        Files.deleteIfExists(path(group));
+        new SyncedIndex(group).close();
+    }
+
     private static Path path(Path group) {
         return group.resolve("synced");
     }

@@ -7,17 +7,18 @@ import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.InFlightBatches;
 import concord.raft.config.RaftSettings;
 import concord.raft.net.GrpcTransport;
-import concord.raft.solo.SoloTransport;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// Ratis' settings, and why they differ from its defaults. None of them weakens durability.
 public final class RatisConfiguration {
@@ -33,25 +34,12 @@ public final class RatisConfiguration {
     private static final long SNAPSHOT_CHUNK_BYTES = 4L << 20;
 
     /// The size of a log segment. Its entries stay in memory until the next segment starts.
-    private static final long SEGMENT_BYTES =
+    public static final long SEGMENT_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 32, 4L << 20, 32L << 20);
 
     private static final TimeDuration DAY = TimeDuration.valueOf(1, TimeUnit.DAYS);
 
     private RatisConfiguration() {}
-
-    /// The settings for a standalone member.
-    static RaftProperties solo(Settings settings, Path directory) {
-        RaftProperties properties = common(settings, directory);
-        RaftConfigKeys.Rpc.setType(properties, new SoloTransport());
-        // No follower reads old segments.
-        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 0);
-        // It elects itself at once and never steps down because of a JVM pause.
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(1));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(2));
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, DAY);
-        return properties;
-    }
 
     /// The settings for a cluster member.
     static RaftProperties cluster(Settings settings, Path directory) {

@@ -10,23 +10,20 @@ import concord.raft.peer.PeerService;
 import concord.raft.peer.RecipientInterceptor;
 import concord.raft.peer.VoteRequestInterceptor;
 import concord.raft.peer.WireInterceptor;
-import java.nio.file.Path;
+
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
+
 /// The transport between members: gRPC, or none for a standalone member.
 ///
 /// @param properties Ratis' settings
 /// @param parameters objects that Ratis passes to the transport
 public record Transport(RaftProperties properties, Parameters parameters) {
-
-    /// The transport of a standalone member, which opens no port.
-    public static Transport solo(Settings settings, Path directory) {
-        return new Transport(RatisConfiguration.solo(settings, directory), new Parameters());
-    }
 
     /// The transport of a cluster member: Ratis' gRPC server with Concord's peer service added.
     ///

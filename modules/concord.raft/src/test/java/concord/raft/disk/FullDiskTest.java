@@ -12,17 +12,19 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
 import concord.raft.config.RaftSettings;
+
+import org.apache.ratis.util.AtomicFileOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.ratis.util.AtomicFileOutputStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// On a full disk writes fail cleanly and nothing acknowledged is lost. Uses a real 48 MB in-memory
 /// file system, which needs root to mount.
@@ -48,7 +50,7 @@ class FullDiskTest {
         Path ballast = mountPoint.resolve("ballast");
         try (Concord concord = member.open()) {
             concord.store().put("before", Value.of(1));
-            Files.write(ballast, new byte[(DISK_MB - 10) << 20]);
+            Files.write(ballast, new byte[(DISK_MB - 7) << 20]);
             Durable.await(() -> !concord.status().ready());
 
             var refused =

@@ -9,16 +9,23 @@ import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
+import concord.raft.LogOwner;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Several entries share one sync, and a disk that loses power may have kept the later and not the
 /// earlier ones.
+@ParameterizedClass
+@EnumSource(LogOwner.class)
 class PowerLossTest {
 
     private static final int PAGE = 4096;
@@ -27,10 +34,16 @@ class PowerLossTest {
     @TempDir Path directory;
     private Durable member;
 
+    private final LogOwner owner;
+
+    PowerLossTest(LogOwner owner) {
+        this.owner = owner;
+    }
+
     /// The last but one entry has a page of zeros.
     @BeforeEach
     void lose_a_page() throws IOException {
-        member = new Durable(directory);
+        member = new Durable(directory, owner);
         try (Concord concord = member.open()) {
             for (int i = 1; i <= VALUES; i++) {
                 byte[] value = new byte[3 * PAGE];

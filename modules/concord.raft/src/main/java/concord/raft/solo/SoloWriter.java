@@ -1,0 +1,117 @@
+package concord.raft.solo;
+
+import concord.core.spi.Proposal;
+import concord.raft.apply.LogClock;
+import concord.raft.apply.LogMachine;
+import concord.raft.commit.Batch;
+import concord.raft.commit.GroupCommitter;
+import concord.raft.commit.LogEntry;
+import concord.raft.disk.SoloLog;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Writes, syncs and applies the batches of a standalone member: on the thread `concord-log`, or on
+/// the thread of a lone blocking caller, which then never parks.
+public final class SoloWriter implements GroupCommitter.DirectConnection, Closeable {
+
+    private final SoloLog log;
+    private final LogMachine machine;
+    private final LogClock clock;
+    private final int commandFormat;
+
+    /// Batches that arrive after closing are dropped: the committer has already failed them.
+    private final ExecutorService thread =
+            new ThreadPoolExecutor(
+                    1,
+                    1,
+                    0,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    Thread.ofPlatform()
+                            .daemon()
+                            .inheritInheritableThreadLocals(false)
+                            .name("concord-log")
+                            .factory(),
+                    new ThreadPoolExecutor.DiscardPolicy());
+
+    /// Held from the write to the end of the apply, so both happen in one order.
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private final CallerThreads callers = new CallerThreads();
+    private volatile boolean closed;
+
+    public SoloWriter(SoloLog log, LogMachine machine, LogClock clock, int commandFormat) {
+        this.log = log;
+        this.machine = machine;
+        this.clock = clock;
+        this.commandFormat = commandFormat;
+    }
+
+    public SoloLog log() {
+        return log;
+    }
+
+    @Override
+    public void submit(Batch batch) {
+        thread.execute(() -> commit(batch));
+    }
+
+    @Override
+    public boolean acceptsDirect(Proposal proposal) {
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            return log.isPrepared(proposal.length())
+                    && machine.mayApplyOnCaller(proposal)
+                    && callers.mayWrite();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void commit(Batch batch) {
+        lock.lock();
+        try {
+            if (!closed && !batch.isSettled()) {
+                machine.apply(append(batch));
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            machine.notifyLogFailed(e, null);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private LogEntryProto append(Batch batch) throws IOException {
+        byte[] data = batch.attempt();
+        LogEntry.format(data, commandFormat);
+        LogEntry.stamp(data, clock.stamp());
+        long start = System.nanoTime();
+        LogEntryProto entry = log.append(data);
+        callers.wrote(System.nanoTime() - start);
+        return entry;
+    }
+
+    /// Waits for the entry in progress. Nothing is written or applied afterwards.
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        thread.shutdown();
+        lock.lock();
+        try {
+            log.close();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
