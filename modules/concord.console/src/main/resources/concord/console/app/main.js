@@ -10,7 +10,7 @@ import Overview from './pages/overview/index.js';
 import {SignIn} from './pages/sign-in.js';
 import {Session, useSession, useSessionState} from './session.js';
 import {Overlays} from './ui/action.js';
-import {Brand, Icon, Loaded, Notice, Page} from './ui/layout.js';
+import {Brand, Empty, Icon, Loaded, Notice, Page} from './ui/layout.js';
 
 const anyone = () => true;
 const readers = session => session.maySomewhere('read');
@@ -57,14 +57,15 @@ function Shell({signOut}) {
     scrollTo(0, 0);
   }, [page]);
 
-  if (isRefused || !(status || error)) return null;
+  if (isRefused || !(status || error)) return html`<main><${Empty}>Connecting…<//></main>`;
+  const View = page.id === 'overview' ? Overview : LazyPage;
   return html`
     <${Session.Provider} value=${session}>
       <div class="shell">
         <${Sidebar} current=${page} onSkip=${() => main.current.focus()} signOut=${signOut} />
         <main ref=${main} tabindex="-1">
-          ${error && html`<${Notice} tone="bad">${error.message} Retrying; the data below may be stale.<//>`}
-          ${status && (page === PAGES[0] ? html`<${Overview} />` : html`<${LazyPage} page=${page} params=${route.params} />`)}
+          ${error && html`<${Notice} tone="bad"><b>The data may be stale.</b> ${error.message}<//>`}
+          ${status && html`<${View} page=${page} params=${route.params} />`}
         </main>
       </div>
       <${Overlays} />
@@ -79,13 +80,16 @@ function LazyPage({page, params}) {
     return html`<${Loaded} state=${module} view=${view} />`;
   }
   const refusal = () => html`<${Notice}>Your token has no permission for this page.<//>`;
-  return html`<${Page} title=${page.title}><${Loaded} state=${session.identity} view=${refusal} /><//>`;
+  return html`
+    <${Page} title=${page.title}><${Loaded} state=${session.identity} view=${refusal} /><//>`;
 }
 
 function Sidebar({current, onSkip, signOut}) {
   const session = useSession();
   const [isOpen, setOpen] = useState(false);
   const {status, error, identity} = session;
+  const name = identity.data?.token?.name;
+  const tone = !error && status.ready ? 'good' : 'bad';
   const state = error ? 'not responding' : status.ready ? status.role : 'not ready';
   const item = page => html`
     <a key=${page.id} href=${link(page.id)} aria-current=${page === current && 'page'}>
@@ -100,8 +104,10 @@ function Sidebar({current, onSkip, signOut}) {
         ${PAGES.filter(page => page.allows(session)).map(item)}
       </nav>
       <div class="connection">
-        <p><span class="dot ${!error && status.ready ? 'good' : 'bad'}" /><b>${status?.node}</b> ${state}</p>
-        ${identity.data && html`<p>${identity.data.token?.name ?? 'Authentication is off'}</p>`}
+        <p>
+          <span class="dot ${tone}" /><b>${status?.node}</b> ${state}
+        </p>
+        ${identity.data && html`<p>${name ? `Signed in as ${name}` : 'Authentication is off'}</p>`}
         ${token.get() && html`<button onClick=${() => signOut()}>Sign out</button>`}
       </div>
     </header>`;

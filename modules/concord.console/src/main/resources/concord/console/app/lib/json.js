@@ -65,7 +65,7 @@ export function stringify(value) {
   if (Array.isArray(value)) return `[${value.map(stringify).join(',')}]`;
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   const given = Object.entries(value).filter(([, field]) => field !== undefined);
-  return `{${given.map(([name, field]) => `${JSON.stringify(name)}:${stringify(field)}`).join(',')}}`;
+  return `{${given.map(pair => pair.map(stringify).join(':')).join(',')}}`;
 }
 
 /** The fields of a JSON object, each as JSON text. Empty for any other value. */

@@ -10,7 +10,8 @@ import {Badge, Card, LoadedTable, Notice, Page} from '../ui/layout.js';
 const LIMIT = 100;
 
 const instant = local => local && new Date(local).toISOString();
-const subjectOf = event => event.key ?? event.metadata?.name ?? shorten(event.key_hash ?? '', 19);
+const subjectOf = event =>
+  event.key ?? event.metadata?.name ?? event.metadata?.made ?? shorten(event.key_hash ?? '', 19);
 
 const details = event => html`
   <details>
@@ -35,27 +36,34 @@ export default function Audit() {
     Client: event => event.remote,
     Duration: event => micros(event.duration_us),
   };
+  const more = html`
+    <div><button onClick=${older}>Older</button></div>`;
   const trail = html`
     <${Card}>
       <${Form} class="fields" onSubmit=${apply}>
         <${Field} label="Operation" name="operation" placeholder="kv.put or kv.*" />
         <${Field} label="Token id" name="user" list="token-ids" />
-        <${Field} label="Result" name="result" placeholder="ok or error code" />
+        <${Field} label="Result" name="result" placeholder="ok or a code" />
         <${Field} label="From" name="from" type="datetime-local" />
         <${Field} label="To" name="to" type="datetime-local" />
         <button class="primary">Search</button>
       <//>
-      <datalist id="token-ids">${tokens.map(it => html`<option value=${it.id}>${it.name}</option>`)}</datalist>
+      <datalist id="token-ids">${tokens.map(
+        it => html`
+        <option value=${it.id}>${it.name}</option>`,
+      )}</datalist>
     <//>
     <${Card}>
       <${LoadedTable} label="Audit events" state=${state} list="events" columns=${columns}
         id="event_id" empty="No events match." />
-      ${state.data?.events.length === LIMIT && html`<div><button onClick=${older}>Older</button></div>`}
+      ${state.data?.events.length === LIMIT && more}
       <${Curl} request=${request} />
     <//>`;
-  const off = html`<${Notice}>This member keeps no audit trail. Set audit.enabled to start one.<//>`;
+  const off = html`
+    <${Notice}>This member keeps no audit trail. Set audit.enabled to start one.<//>`;
   return html`
-    <${Page} title="Audit trail" about="Requests to this member, newest first. Each member keeps its own trail.">
+    <${Page} title="Audit trail"
+      about="Requests to this member, newest first. Each member keeps its own trail.">
       ${state.error?.code === 'NOT_FOUND' ? off : trail}
     <//>`;
 }

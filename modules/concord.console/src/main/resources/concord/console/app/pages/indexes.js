@@ -50,10 +50,12 @@ const Drop = ({name}) => html`
 function LookUp({name}) {
   const request = ({value, to}) =>
     get(`${pathOf(name)}/lookup`, {...(to ? {from: value, to} : {value}), limit: LOOKUP_LIMIT});
+  const cut = html`
+    <small>Use a query to see more than ${LOOKUP_LIMIT}.</small>`;
   const result = ({keys}) => html`
     <${Table} label="Keys found" rows=${keys} empty="No key has this value."
       columns=${{Key: key => html`<${KeyLink} of=${key} />`}} />
-    ${keys.length === LOOKUP_LIMIT && html`<small>Use a query to see more than ${LOOKUP_LIMIT}.</small>`}`;
+    ${keys.length === LOOKUP_LIMIT && cut}`;
   return html`
     <${Action} label="Look up" title="Look up in ${name}" request=${request} result=${result}>
       <${Field} label="Value" name="value" placeholder="text or JSON" required />

@@ -49,13 +49,22 @@ function Feed({query}) {
   const [isPaused, setPaused] = useState(false);
   const {rows, total, isConnected, error} = useChanges(query, isPaused);
   const state = error ? 'Stopped' : isPaused ? 'Paused' : isConnected ? 'Watching' : 'Connecting';
+  const toggle = html`
+    <button onClick=${() => setPaused(!isPaused)}>${isPaused ? 'Resume' : 'Pause'}</button>`;
   const actions = html`
     <span role="status"><${Badge} tone=${state === 'Watching' ? 'good' : 'warn'}>${state}<//></span>
-    ${!error && html`<button onClick=${() => setPaused(!isPaused)}>${isPaused ? 'Resume' : 'Pause'}</button>`}`;
+    ${!error && toggle}`;
+  const stopped =
+    error &&
+    html`
+    <${Notice} tone="bad">
+      The watch stopped: ${error.message}. Press Watch to start a new one.
+    <//>`;
   return html`
     <${Card} title=${count(total, 'change')} actions=${actions}>
-      ${error && html`<${Notice} tone="bad">The watch stopped: ${error.message}. Press Watch to start a new one.<//>`}
-      <${Table} label="Changes" columns=${COLUMNS} rows=${rows} id="number" empty="No changes yet." />
+      ${stopped}
+      <${Table} label="Changes" columns=${COLUMNS} rows=${rows} id="number"
+        empty="No changes yet." />
       ${total > MAX_ROWS && html`<small>The newest ${MAX_ROWS} are shown.</small>`}
       <${Curl} request=${get('/watch', query)} />
     <//>`;

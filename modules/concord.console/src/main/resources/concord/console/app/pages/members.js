@@ -21,7 +21,8 @@ export default function Members() {
     Revision: status.revision,
   };
   return html`
-    <${Page} title="Members" about="Writes need a majority: three members survive one failure, five survive two."
+    <${Page} title="Members"
+      about="Writes need a majority: three members survive one failure, five survive two."
       actions=${isAdmin && hasNetwork && html`<${Compare} /><${Add} />`}>
       <${Card}><${MemberTable} actions=${isAdmin && members.length > 1 && actions} /><//>
       <${Card} title="Raft state of ${status.node}"><${Facts} items=${facts} /><//>
@@ -49,7 +50,7 @@ const Remove = ({id, isThis}) => html`
   <${Action} label="Remove" title="Remove ${id} from the cluster?" danger done="Member removed"
     request=${() => del('/cluster/members', {id})}>
     <p>The member stops voting and serving, and the cluster may tolerate fewer failures.</p>
-    ${isThis && html`<${Notice} tone="warn">This console is served by ${id} and will stop working.<//>`}
+    ${isThis && html`<${Notice} tone="warn">This console will stop working with it.<//>`}
     <${TypeToConfirm} word="remove" />
   <//>`;
 
@@ -62,6 +63,8 @@ function Compare() {
       columns=${{Member: id => id, 'SHA-256': id => html`<code>${hashes[id]}</code>`}} />`;
   return html`
     <${Action} label="Compare states" request=${() => get('/cluster/states')} result=${result}>
-      <p>Every member hashes its whole state. A member that differs from the majority is stopped.</p>
+      <p>
+        Every member hashes its whole state. A member that differs from the majority is stopped.
+      </p>
     <//>`;
 }

@@ -37,7 +37,8 @@ export const Seconds = props => html`<${Field} name="ttl" type="number" min="1" 
 export function Checks({label, name, options, initial = []}) {
   const check = option => html`
     <label class="check">
-      <input type="checkbox" name=${name} value=${option} defaultChecked=${initial.includes(option)} />
+      <input type="checkbox" name=${name} value=${option}
+        defaultChecked=${initial.includes(option)} />
       ${option}
     </label>`;
   return html`<fieldset><legend>${label}</legend>${options.map(check)}</fieldset>`;

@@ -20,7 +20,8 @@ const ICONS = {
 };
 
 export const Icon = ({name, label}) => html`
-  <svg class="icon ${name}" viewBox="0 0 20 20" role="img" aria-label=${label} aria-hidden=${!label}>
+  <svg class="icon ${name}" viewBox="0 0 20 20" role="img" aria-label=${label}
+    aria-hidden=${!label}>
     <path d=${ICONS[name]} />
   </svg>`;
 
@@ -52,7 +53,7 @@ export const Empty = ({children}) => html`<p class="empty">${children}</p>`;
 /** Shows the state of `useLoad`: its error, and `view(data)` once there is data. */
 export const Loaded = ({state: {data, error}, view}) => html`
   <${Failure} error=${error} />
-  ${data !== undefined ? view(data) : !error && html`<p class="empty" aria-busy="true">Loading…</p>`}`;
+  ${data !== undefined ? view(data) : !error && html`<${Empty}>Loading…<//>`}`;
 
 export function Facts({items}) {
   const fact = ([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`;
@@ -64,10 +65,11 @@ export function Table({label, columns, rows, id, empty}) {
   if (rows.length === 0) return html`<${Empty}>${empty}<//>`;
   const shown = Object.entries(columns).filter(([, cell]) => cell);
   const kind = name => (name === 'Actions' ? 'actions' : undefined);
-  const line = (row, at) => html`
-    <tr key=${id ? row[id] : at}>
-      ${shown.map(([name, cell]) => html`<td class=${kind(name)}>${cell(row, at)}</td>`)}
-    </tr>`;
+  const line = (row, at) => {
+    const td = ([name, cell]) => html`
+      <td class=${kind(name)} data-label=${name}>${cell(row, at)}</td>`;
+    return html`<tr key=${id ? row[id] : at}>${shown.map(td)}</tr>`;
+  };
   return html`
     <div class="table" tabindex="0" role="group" aria-label=${label}>
       <table aria-label=${label}>

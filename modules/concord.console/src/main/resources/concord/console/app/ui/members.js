@@ -25,7 +25,6 @@ export function MemberTable({actions}) {
     Actions: isCurrent && actions,
   };
   return html`
-    <${Table} label="Members" columns=${columns} id="id"
-      rows=${members.toSorted((a, b) => a.id.localeCompare(b.id))}
+    <${Table} label="Members" columns=${columns} id="id" rows=${members}
       empty="Only a leader can list the members, and none responds." />`;
 }

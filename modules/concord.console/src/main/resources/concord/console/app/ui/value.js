@@ -47,7 +47,7 @@ export function Value({entry}) {
       <span class="muted">${encoding ? 'Raw bytes' : 'JSON'}, ${size(bytes.length)}</span>
     </div>
     <pre class="value ${view.toLowerCase()}" tabindex="0">${content}</pre>
-    ${isLong && html`<${Notice}>Only the beginning is shown. Download the value to see all of it.<//>`}`;
+    ${isLong && html`<${Notice}>Only the beginning is shown. Download it for the rest.<//>`}`;
 }
 
 export const Diff = ({before, after}) => useMemo(() => compared(before, after), [before, after]);
@@ -58,7 +58,8 @@ function compared(before, after) {
   }
   const tags = {'-': 'del', '+': 'ins', ' ': 'span'};
   const row = ({sign, line}) => html`<${tags[sign]}>${sign} ${line}<//>`;
-  return html`<pre class="diff" tabindex="0">${diff(readable(before), readable(after)).map(row)}</pre>`;
+  return html`
+    <pre class="diff" tabindex="0">${diff(readable(before), readable(after)).map(row)}</pre>`;
 }
 
 /** Counts down the `ttl` of an entry or lease from the moment it was loaded. */

@@ -21,10 +21,12 @@ export default function Access() {
     Expires: token => (token.expires_at ? dateTime(token.expires_at) : 'never'),
     Actions: token => html`<${Revoke} token=${token} isOwn=${token.id === own?.id} />`,
   };
+  const create = roles.data && html`<${Create} roles=${roles.data.roles} />`;
   return html`
-    <${Page} title="Tokens and roles" about="A token has roles. A role grants permissions on key prefixes.">
+    <${Page} title="Tokens and roles"
+      about="A token has roles. A role grants permissions on key prefixes.">
       ${!own && html`<${Notice} tone="warn">Tokens are not checked until you set auth.enabled.<//>`}
-      <${Card} title="Tokens" actions=${roles.data && html`<${Create} roles=${roles.data.roles} />`}>
+      <${Card} title="Tokens" actions=${create}>
         <${LoadedTable} label="Tokens" state=${tokens} list="tokens" columns=${columns} id="id"
           empty="No tokens." />
       <//>

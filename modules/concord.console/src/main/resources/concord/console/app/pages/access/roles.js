@@ -44,11 +44,14 @@ function Edit({role, others = []}) {
     const {prefix, permissions} = role?.grants[row] ?? NEW_GRANT;
     return html`
       <${Field} label="Prefix" name="prefix${row}" defaultValue=${prefix} placeholder="all keys" />
-      <${Checks} label="Permissions" name="permissions${row}" options=${PERMISSIONS} initial=${permissions} />`;
+      <${Checks} label="Permissions" name="permissions${row}" options=${PERMISSIONS}
+        initial=${permissions} />`;
   }
   return html`
-    <${Action} label=${role ? 'Edit' : 'New role'} confirm="Save" done="Role saved" request=${request}>
-      <${Field} label="Name" name="name" defaultValue=${role?.name} readOnly=${Boolean(role)} required />
+    <${Action} label=${role ? 'Edit' : 'New role'} title=${role ? 'Edit role' : 'New role'}
+      confirm="Save" done="Role saved" request=${request}>
+      <${Field} label="Name" name="name" defaultValue=${role?.name}
+        readOnly=${Boolean(role)} required />
       <${Rows} noun="grant" initial=${role?.grants.length} view=${view} />
     <//>`;
 }

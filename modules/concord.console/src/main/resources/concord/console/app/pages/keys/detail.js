@@ -23,12 +23,17 @@ export function Detail({name, back}) {
   const state = useLoad(signal => read(name, undefined, signal), [name], isLarge ? 0 : POLL_MS);
   const entry = state.data;
   const hasLargeValue = entry?.value.length > LARGE;
+  const step = hasLargeValue ? 1 : 10;
   useEffect(() => setLarge(hasLargeValue), [hasLargeValue]);
   useEffect(() => heading.current.focus(), []);
   const view = () =>
     entry
       ? html`<${Facts} items=${facts(entry)} /><${Value} entry=${entry} />`
       : html`<${Empty}>This key does not exist. It may have been deleted or have expired.<//>`;
+  const past =
+    entry?.version > 1 &&
+    html`
+    <${History} key=${entry.create_revision} entry=${entry} step=${step} />`;
   return html`
     <a class="back" href=${back}>Back to the folder</a>
     <${Card}>
@@ -39,7 +44,7 @@ export function Detail({name, back}) {
       <${Loaded} state=${state} view=${view} />
       <${Curl} request=${getKey(name)} />
     <//>
-    ${entry?.version > 1 && html`<${History} key=${entry.create_revision} entry=${entry} step=${hasLargeValue ? 1 : 10} />`}`;
+    ${past}`;
 }
 
 const facts = entry => ({

@@ -72,7 +72,8 @@ export function CreateDialog({prefix}) {
   }
 
   return html`
-    <${ActionDialog} title="New key" confirm="Create" done="Key created" request=${request} run=${run}>
+    <${ActionDialog} title="New key" confirm="Create" done="Key created" request=${request}
+      run=${run}>
       <${Field} label="Key" name="key" defaultValue=${prefix} required />
       <${ValueFields} />
       <div class="fields">
@@ -123,11 +124,13 @@ export function EditDialog({entry}) {
     html`
     <h3>Their revision ${seen.revision} (−) and your value (+)</h3>
     <${Diff} before=${seen} after=${mine} />`;
+  const kept = html`
+    <small>The key keeps its ${entry.lease ? 'lease' : 'time left'}.</small>`;
   return html`
     <${ActionDialog} title=${html`Edit <code>${key}</code>`} danger=${mine} done="Key saved"
       confirm=${!mine ? 'Save' : seen ? 'Overwrite' : 'Create again'} request=${request} run=${run}>
       <${ValueFields} draft=${draft} />
-      ${(entry.lease || entry.ttl) && html`<small>The key keeps its ${entry.lease ? 'lease' : 'time left'}.</small>`}
+      ${(entry.lease || entry.ttl) && kept}
       ${comparison}
     <//>`;
 }

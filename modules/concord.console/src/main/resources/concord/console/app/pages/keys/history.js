@@ -1,17 +1,20 @@
 // The past versions of a key, and the difference between any two.
 import {history} from '../../api/keys.js';
 import {useLoad} from '../../lib/hooks.js';
-import {html, useState} from '../../lib/preact.js';
+import {html, useRef, useState} from '../../lib/preact.js';
 import {Select} from '../../ui/form.js';
 import {Card, Loaded} from '../../ui/layout.js';
 import {Diff} from '../../ui/value.js';
 
 export function History({entry, step}) {
   const [limit, setLimit] = useState(step);
-  // Choosing a version freezes the list, so that a busy key does not move it away.
+  // Focusing a list freezes it, so that writes to a busy key do not move the choices.
   const [chosen, setChosen] = useState({});
   const newest = chosen.newest ?? entry;
-  const state = useLoad(signal => history(newest, limit, signal), [newest.revision, limit]);
+  const loaded = useLoad(signal => history(newest, limit, signal), [newest.revision, limit]);
+  const shown = useRef();
+  shown.current = loaded.data ?? shown.current; // no flicker while newer versions load
+  const state = {...loaded, data: shown.current};
   const {from = 1, to = 0} = chosen;
 
   function view({versions}) {
@@ -19,7 +22,7 @@ export function History({entry, step}) {
     const options = versions.map(it => `Version ${it.version}, revision ${it.revision}`);
     const choose = end => event => setChosen({...chosen, newest, [end]: event.target.value});
     return html`
-      <div class="fields">
+      <div class="fields" onfocusin=${() => setChosen({...chosen, newest})}>
         <${Select} label="From" options=${options} value=${from} onChange=${choose('from')} />
         <${Select} label="To" options=${options} value=${to} onChange=${choose('to')} />
       </div>
@@ -31,9 +34,11 @@ export function History({entry, step}) {
       html`<button onClick=${() => setChosen({})}>Show latest</button>`,
     state.data?.more && html`<button onClick=${() => setLimit(limit + step)}>Load older</button>`,
   ];
+  const gone = html`
+    <small>Older versions are not in the retained history.</small>`;
   return html`
     <${Card} title="History" actions=${actions}>
       <${Loaded} state=${state} view=${view} />
-      ${state.data?.compacted && html`<small>Older versions are not in the retained history.</small>`}
+      ${state.data?.compacted && gone}
     <//>`;
 }

@@ -14,11 +14,14 @@ import {CreateDialog} from './editor.js';
 const PAGE_SIZE = 50;
 
 export default function Keys({params: {prefix = '', pattern = '', key}}) {
-  const {may, maySomewhere, prefixes} = useSession();
-  const start = may('write', prefix) ? prefix : prefixes('write')[0];
+  const {may, prefixes} = useSession();
+  // Creating a key is a conditional write, which also needs the permission to read.
+  const start = [prefix, ...prefixes('write'), ...prefixes('read')].find(
+    it => may('write', it) && may('read', it),
+  );
   const create = () => open(html`<${CreateDialog} prefix=${start} />`);
   const actions =
-    maySomewhere('write') && html`<button class="primary" onClick=${create}>New key</button>`;
+    start !== undefined && html`<button class="primary" onClick=${create}>New key</button>`;
   const listing = may('read', prefix)
     ? html`<${Listing} prefix=${prefix} pattern=${pattern} selected=${key} />`
     : html`
@@ -28,12 +31,14 @@ export default function Keys({params: {prefix = '', pattern = '', key}}) {
     ? html`<${Detail} key=${key} name=${key} back=${link('keys', {prefix, pattern})} />`
     : html`<${Card}><${Empty}>Select a key to see its value and history.<//><//>`;
   return html`
-    <${Page} title="Keys" about="Folders are key prefixes that end in a slash or a colon." actions=${actions}>
+    <${Page} title="Keys" about="Folders are key prefixes that end in a slash or a colon."
+      actions=${actions}>
       <div class="browser ${key ? 'selected' : ''}">
         <${Card}>
           <${Form} key=${prefix} class="fields" role="search" onSubmit=${it => go('keys', it)}>
             <${Field} label="Prefix" name="prefix" defaultValue=${prefix} />
-            <${Field} label="Pattern" name="pattern" defaultValue=${pattern} placeholder="RE2 regex" />
+            <${Field} label="Pattern" name="pattern" defaultValue=${pattern}
+              placeholder="RE2 regex" />
             <button>Search</button>
           <//>
           <${Breadcrumbs} prefix=${prefix} />
@@ -49,7 +54,9 @@ function Breadcrumbs({prefix}) {
   const crumb = (part, at) => html`
     <a href=${link('keys', {prefix: parts.slice(0, at + 1).join('')})}><code>${part}</code></a>`;
   return html`
-    <nav class="crumbs" aria-label="Folder"><a href=${link('keys')}>All keys</a>${parts.map(crumb)}</nav>`;
+    <nav class="crumbs" aria-label="Folder">
+      <a href=${link('keys')}>All keys</a>${parts.map(crumb)}
+    </nav>`;
 }
 
 const folderItem = (prefix, name) => html`

@@ -47,13 +47,16 @@ export default function Locks({params}) {
       session.maySomewhere('delete') &&
       (place => session.may('delete', place.key) && html`<${Revoke} id=${place.lease} />`),
   };
+  const cut = html`
+    <${Notice}>Only the first ${MAX_KEYS} of each kind are shown.<//>`;
   return html`
-    <${Page} title="Locks and leases" about="Each holder and waiter has a lease. Revoking it frees its place.">
+    <${Page} title="Locks and leases"
+      about="Each holder and waiter has a lease. Revoking it frees its place.">
       ${params.lease && html`<${LeaseDetail} key=${params.lease} id=${params.lease} />`}
       <${Card} title="Locks">
         <${LoadedTable} label="Locks" state=${state} list="places" columns=${columns} id="key"
           empty=${prefixes.length ? 'No lock is held.' : 'Your token cannot read any locks.'} />
-        ${state.data?.isCut && html`<${Notice}>Only the first ${MAX_KEYS} of each kind are shown.<//>`}
+        ${state.data?.isCut && cut}
       <//>
       <${Leases} />
     <//>`;

@@ -78,7 +78,8 @@ export function LeaseDetail({id}) {
   const lease = error ? undefined : data;
   const allows = permission =>
     maySomewhere(permission) && lease.keys.every(({key}) => may(permission, key));
-  const actions = html`${lease && actionsOf(id, allows)}<a ref=${close} href=${link('locks')}>Close</a>`;
+  const actions = html`${lease && actionsOf(id, allows)}<a ref=${close}
+    href=${link('locks')}>Close</a>`;
   const view = ({keys}) => html`
     <p>Time left: <${Countdown} of=${lease} /></p>
     <${PagedTable} label="Keys of the lease" rows=${keys} empty="This lease has no keys."

@@ -41,7 +41,10 @@ export function Chart({title, samples, series, format}) {
       plot.current.setSize({width: contentRect.width, height: HEIGHT}),
     );
     resizing.observe(element.current);
+    const scheme = matchMedia('(prefers-color-scheme: dark)');
+    scheme.onchange = () => plot.current.redraw();
     return () => {
+      scheme.onchange = null;
       resizing.disconnect();
       plot.current.destroy();
     };

@@ -10,7 +10,7 @@ const RECENT_MS = 10 * 60_000;
 const SEE_LOG = "See the member's log for the cause.";
 
 export const EVENTS = {
-  started: {text: 'This member started.'},
+  started: {text: 'This member finished starting.'},
   leader_changed: {text: 'The leader changed.'},
   snapshot_failed: {text: 'A snapshot failed.', isFailure: true},
   backup_failed: {text: 'A backup failed.', isFailure: true},
@@ -67,7 +67,7 @@ function leader({leader, term, members}) {
   if (leader && members) return good(`${leader} leads in term ${term}.`);
   return bad(
     leader ? `The leader ${leader} does not respond.` : 'There is no leader.',
-    "Start the missing members. If a majority is lost for good, see 'concord cluster recover --help'.",
+    "Start the missing members. If a majority is lost for good, see 'concord cluster recover'.",
   );
 }
 

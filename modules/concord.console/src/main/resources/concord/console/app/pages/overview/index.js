@@ -25,8 +25,10 @@ export default function Overview() {
   const found = findings(error ? undefined : status, vitals.data);
   const {tone} = found[0];
   const problems = found.filter(finding => finding.advice);
-  const about = `Cluster ${vitals.data?.cluster ?? '…'}, seen from ${status.node} at revision ${status.revision}.`;
-  const verdict = html`<span class="verdict" role="status"><${Badge} tone=${tone}>${VERDICTS[tone]}<//></span>`;
+  const cluster = vitals.data?.cluster ?? '…';
+  const about = `Cluster ${cluster}, seen from ${status.node} at revision ${status.revision}.`;
+  const verdict = html`
+    <span class="verdict" role="status"><${Badge} tone=${tone}>${VERDICTS[tone]}<//></span>`;
   const welcome = html`
     <${Notice}>The store is empty. <a href=${link('keys')}>Create your first key.</a><//>`;
   return html`
@@ -42,7 +44,7 @@ export default function Overview() {
         </div>
         <${Card} title="Health checks">
           <ul class="checks">${found.map(Finding)}</ul>
-          <small>Run <code>concord doctor</code> on the host to check its files, ports and limits too.</small>
+          <small><code>concord doctor</code> also checks the host's files, ports and limits.</small>
         <//>
       </div>
     <//>`;
@@ -56,11 +58,12 @@ function Charts({vitals}) {
   const chart = (title, format, series) => html`
     <${Chart} title=${title} format=${format} series=${series} samples=${samples} />`;
   const {store_bytes, store_max_bytes} = samples.at(-1) ?? {};
+  const usage = `using ${size(store_bytes)} of ${size(store_max_bytes)}`;
   return html`
     <div class="charts">
       ${chart('Operations', number, {'per second': it => (it.operations * 1000) / it.interval_ms})}
       ${chart('Latency', micros, {p50: it => it.p50_us, p99: it => it.p99_us})}
-      ${chart('Keys', number, {[`in ${size(store_bytes)} of ${size(store_max_bytes)}`]: it => it.keys})}
+      ${chart('Keys', number, {[usage]: it => it.keys})}
       ${chart('Memory', size, {[`of ${size(vitals?.heap_max_bytes)} heap`]: it => it.heap_bytes})}
       ${chart('Disk', size, {free: it => it.disk_free_bytes})}
       ${chart('History', size, {'of past revisions': it => it.history_bytes})}

@@ -46,19 +46,25 @@ export default function Query() {
     }
   }
   const modes = html`
-    <${Switch} label="Input" options=${['Form', 'JSON']} value=${json ? 'JSON' : 'Form'} onChange=${switchTo} />`;
+    <${Switch} label="Input" options=${['Form', 'JSON']} value=${json ? 'JSON' : 'Form'}
+      onChange=${switchTo} />`;
+  const editor = html`
+    <${Field} label="Query as JSON" name="json" as="textarea" rows="10"
+      defaultValue=${json} />`;
   return html`
-    <${Page} title="Query" about="Find entries by key and by the fields of their values." actions=${modes}>
+    <${Page} title="Query" about="Find entries by key and by the fields of their values."
+      actions=${modes}>
       <${Form} name="query" class="card" onSubmit=${submit}>
         <div class="stack" hidden=${Boolean(json)}>
           <div class="fields">
             <${Field} label="Key prefix" name="prefix" defaultValue=${prefix} />
             <${Field} label="Key pattern" name="pattern" placeholder="RE2 regex" />
-            <${Select} label="Match" name="junction" options=${{and: 'all conditions', or: 'any condition'}} />
+            <${Select} label="Match" name="junction"
+              options=${{and: 'all conditions', or: 'any condition'}} />
           </div>
           <${Rows} noun="condition" view=${condition} />
         </div>
-        ${json && html`<${Field} label="Query as JSON" name="json" as="textarea" rows="10" defaultValue=${json} />`}
+        ${json && editor}
         <${Failure} error=${error} />
         <div><button class="primary">Run query</button></div>
       <//>

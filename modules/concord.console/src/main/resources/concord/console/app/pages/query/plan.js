@@ -19,10 +19,15 @@ function inWords({and, or, not, field, op, value = ''}) {
   return `${field || 'the value'} ${OPERATORS[op]} ${value}`.trim();
 }
 
-export function describe({index, predicate, range: {from, to, to_inclusive}}, hasCondition) {
-  const bound = (word, key) => (key ? ` ${word} “${key.key ?? key}”` : '');
-  const keys = `all keys${bound('from', from)}${bound(to_inclusive ? 'through' : 'up to', to)}`;
-  if (index)
-    return `Uses the index ${index} to find entries where ${inWords(predicate)}, among ${keys}.`;
-  return `Scans ${keys}${hasCondition ? ' and tests each value; no index applies' : ''}.`;
+function keysIn({from, to, to_inclusive}, query) {
+  if (query.prefix && !query.range) return `the keys that start with ${query.prefix}`;
+  const bound = (word, key) => (key ? ` ${word} "${key.key ?? key}"` : '');
+  return `all keys${bound('from', from)}${bound(to_inclusive ? 'through' : 'up to', to)}`;
+}
+
+export function describe({index, predicate, range}, query) {
+  const keys = keysIn(range, query);
+  return index
+    ? `Uses the index ${index} to find entries where ${inWords(predicate)}, among ${keys}.`
+    : `Scans ${keys}${query.where ? ' and tests each value; no index applies' : ''}.`;
 }

@@ -32,7 +32,7 @@ export function Results({query}) {
   ];
   return html`
     <${Card} title=${title} actions=${actions}>
-      ${plan && html`<${Notice}>${describe(plan, 'where' in query)}<//>`}
+      ${plan && html`<${Notice}>${describe(plan, query)}<//>`}
       <${Loaded} state=${pages} view=${table} />
       <${Pager} pages=${pages} />
       <${Curl} request=${pages.request} />
@@ -50,7 +50,8 @@ function table({entries}) {
     ...Object.fromEntries(columns.map(name => [name, cell(name)])),
     Revision: entry => entry.revision,
   };
-  return html`<${Table} label="Results" columns=${all} rows=${entries} empty="No entries match." />`;
+  return html`
+    <${Table} label="Results" columns=${all} rows=${entries} empty="No entries match." />`;
 }
 
 function Export({query}) {
@@ -63,7 +64,9 @@ function Export({query}) {
       request=${() => post('/query', {limit: ALL, ...query})} run=${run}>
       <${Select} label="Format" name="format" options=${{jsonl: 'JSON lines', csv: 'CSV'}}
         hint="In CSV, text that looks like a formula gets a leading apostrophe." />
-      <p>The browser builds the file in memory. Use <code>concord export</code> for large stores.</p>
+      <p>
+        The browser builds the file in memory. Use <code>concord export</code> for large stores.
+      </p>
     <//>`;
 }
 
