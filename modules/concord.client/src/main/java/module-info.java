@@ -1,7 +1,6 @@
 import org.jspecify.annotations.NullMarked;
 
-/// The store of a server, over gRPC, for applications in other processes: the same
-/// [concord.core.Store] as in this one.
+/// A gRPC client that provides the [concord.core.Store] API to applications in other processes.
 @NullMarked
 module concord.client {
     requires com.google.protobuf; // the bytes of keys and values in messages

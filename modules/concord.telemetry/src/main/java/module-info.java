@@ -1,13 +1,12 @@
 import org.jspecify.annotations.NullMarked;
 
-/// What a member shows of itself to those who run it: metrics for Prometheus, traces by
-/// OpenTelemetry, and events for Java Flight Recorder.
+/// Prometheus metrics, OpenTelemetry traces and Java Flight Recorder events.
 ///
-/// Nothing is exported. Core finds its observers by itself wherever the module is linked; an image
-/// without it has no metrics and pays nothing.
+/// The module exports no packages. Core loads its observers as services; an image without the
+/// module has no telemetry and no overhead.
 ///
-/// @provides concord.core.spi.ObserverProvider metrics, with `metrics.host` and `metrics.port`,
-///   traces, with `tracing.…`, and the events
+/// @provides concord.core.spi.ObserverProvider metrics (`metrics.*`), tracing (`tracing.*`) and
+///     Flight Recorder events
 @NullMarked
 module concord.telemetry {
     requires concord.core; // what is observed

@@ -1,18 +1,19 @@
 package concord.cli;
 
-/// What the program tells the shell.
+/// The exit codes of the process.
 public final class ExitCode {
 
-    /// It was done.
+    /// The command succeeded.
     public static final int OK = 0;
 
-    /// It was tried and failed.
+    /// The command ran and failed.
     public static final int FAILED = 1;
 
-    /// What was asked for is not possible as it stands: arguments or the configuration.
+    /// The arguments or the configuration are invalid.
     public static final int USAGE = 2;
 
-    /// The data do not fit the heap. 3 is the JVM's own, for one that ran out of memory later.
+    /// The data does not fit in the heap. The JVM itself exits with 3 if it runs out of memory
+    /// later.
     public static final int HEAP_TOO_SMALL = 4;
 
     private ExitCode() {}

@@ -7,7 +7,7 @@ public final class HelpOption {
 
     private HelpOption() {}
 
-    /// A new one: an option belongs to one command.
+    /// Creates the option. Commands cannot share an instance.
     public static OptionSpec create() {
         return OptionSpec.builder("-h", "--help")
                 .usageHelp(true)

@@ -9,15 +9,15 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
-/// Standard output that knows why it could not be written: a reader that has gone, as behind
-/// `head`, is no fault, and a full disk is one.
+/// Standard output that remembers why a write failed, to distinguish a closed pipe (as with `head`)
+/// from an error such as a full disk.
 public final class Output extends PrintStream {
 
     private static final String GONE = "Broken pipe";
 
     private final Remembering target;
 
-    /// Writes to a stream, when it is flushed.
+    /// Wraps a stream. Output is buffered until it is flushed.
     public Output(OutputStream target, Charset charset) {
         this(new Remembering(target), charset);
     }
@@ -27,7 +27,7 @@ public final class Output extends PrintStream {
         this.target = target;
     }
 
-    /// What is to be said of an output that could not be written.
+    /// Returns the exception that describes a failed write.
     public static IOException failure(PrintStream out) {
         @Nullable IOException failure = out instanceof Output output ? output.target.failure : null;
         return failure == null || String.valueOf(failure.getMessage()).contains(GONE)

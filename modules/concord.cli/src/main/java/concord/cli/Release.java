@@ -5,7 +5,7 @@ import concord.core.Concord;
 import java.io.IOException;
 import java.util.stream.Collectors;
 
-/// Which Concord this is.
+/// Version information.
 public final class Release {
 
     private Release() {}
@@ -16,7 +16,7 @@ public final class Release {
         return version.isEmpty() ? "(no version)" : version;
     }
 
-    /// What `concord version` prints.
+    /// Returns the output of `concord version`.
     static String describe() {
         String formats =
                 Concord.formats().entrySet().stream()
@@ -34,7 +34,7 @@ public final class Release {
         return System.getProperty("java.vendor", "unknown vendor");
     }
 
-    /// The same for programs.
+    /// Writes the version information as JSON.
     static void write(JsonGenerator json) throws IOException {
         json.writeStringField("version", version());
         json.writeStringField("jdk", Runtime.version().toString());

@@ -4,13 +4,13 @@ import concord.core.auth.Secrets;
 import java.io.InputStream;
 import java.io.PrintStream;
 
-/// Where the program reads from and writes to.
+/// The standard streams of a command.
 ///
-/// @param in what it is given
-/// @param out what was asked for
-/// @param err what went wrong, and the log
-/// @param outIsScreen whether a person reads `out`
-/// @param errIsScreen whether a person reads `err`, so that progress may be shown there
+/// @param in standard input
+/// @param out standard output, for results
+/// @param err standard error, for errors and the log
+/// @param outIsScreen whether `out` is a terminal
+/// @param errIsScreen whether `err` is a terminal and can show progress
 public record Terminal(
         InputStream in,
         PrintStream out,
@@ -18,18 +18,18 @@ public record Terminal(
         boolean outIsScreen,
         boolean errIsScreen) {
 
-    /// One that nobody types into or looks at: of scripts and tests.
+    /// Creates non-interactive streams, for scripts and tests.
     public Terminal(PrintStream out, PrintStream err) {
         this(InputStream.nullInputStream(), out, err, false, false);
     }
 
-    /// Says why nothing, or not all, was done: `concord: …`, lines after the first indented.
+    /// Prints an error as `concord: …`, with continuation lines indented.
     public void complain(String message) {
         err.println("concord: " + Secrets.hidden(message).strip().replace("\n", "\n  "));
         err.flush();
     }
 
-    /// Tells a line of what was asked for.
+    /// Prints a line to standard output.
     public void tell(String line) {
         out.println(line);
         out.flush();

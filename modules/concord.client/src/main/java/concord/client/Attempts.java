@@ -6,7 +6,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The attempts of an operation that have failed, and what is known of it by them.
+/// Tracks the failed attempts of an operation and what they imply about its outcome.
 final class Attempts {
 
     private final Channels channels;
@@ -16,7 +16,7 @@ final class Attempts {
     private boolean seen;
     private @Nullable StatusRuntimeException last;
 
-    /// The last one that said more than that the time was over.
+    /// The last failure that was more specific than a timeout.
     private @Nullable StatusRuntimeException telling;
 
     Attempts(Channels channels, Repeat repeat, Budget budget) {
@@ -42,20 +42,20 @@ final class Attempts {
         return count;
     }
 
-    /// Whether there must be no more of them.
+    /// Whether retrying must stop.
     boolean isOver() {
         return seen && !repeat.anywhere;
     }
 
-    /// Whether a refusal says nothing of the attempts before: that a server takes no more writes
-    /// now does not mean that none was taken.
+    /// Whether a rejection leaves the outcome of earlier attempts unknown: a server that rejects
+    /// writes now may have accepted one before.
     boolean isUnsure(StatusRuntimeException refusal) {
         return seen
                 && repeat.write
                 && refusal.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED;
     }
 
-    /// What is known when there are no more.
+    /// Returns the exception to throw after the last attempt.
     ConcordException unanswered() {
         StatusRuntimeException failure = last;
         if (failure == null) {

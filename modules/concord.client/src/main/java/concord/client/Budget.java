@@ -3,18 +3,18 @@ package concord.client;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// The time that an operation has, all its attempts together.
+/// The time allowed for an operation, including retries.
 ///
-/// @param startNanos when it began
+/// @param startNanos when the operation started
 /// @param timeout how long it may take
 record Budget(long startNanos, Duration timeout) {
 
-    /// As if it began now.
+    /// Returns a budget that starts now.
     static Budget of(Duration timeout) {
         return new Budget(System.nanoTime(), timeout);
     }
 
-    /// How much is left, not positive when nothing is.
+    /// Returns the remaining time; zero or negative once it is used up.
     long leftNanos() {
         long all = Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4);
         return all - (System.nanoTime() - startNanos);

@@ -13,12 +13,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// Makes calls: on the server that is used, and when it fails on the next one, within the time of
-/// the operation and only if it may be made again ([Repeat]).
+/// Makes calls with failover. A failed call is retried on the next server if [Repeat] allows it and
+/// the operation has time left.
 ///
-/// Where there is another server, one that does not answer gets half of the time that is left, so
-/// that a member which is cut off from its cluster does not use up all of it. So does the making of
-/// a connection for what may be asked of one server only: until there is one, nothing is sent.
+/// With several servers, an attempt gets half of the remaining time, so that a partitioned member
+/// cannot use all of it. The same limit applies to connecting for a non-idempotent call, since
+/// nothing is sent until the connection is ready.
 final class Calls {
 
     private static final long LEAST_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -41,7 +41,7 @@ final class Calls {
         return channels;
     }
 
-    /// Asks one thing and gets one answer.
+    /// Makes a unary call.
     <Q, R> R ask(MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
         return call(
                 repeat,
@@ -54,22 +54,21 @@ final class Calls {
                                 request));
     }
 
-    /// Asks for a stream and waits for its first part.
+    /// Opens a response stream and waits for its first message.
     <Q, R> Incoming<R> open(
             MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
         return stream(method, request, repeat, budget, incoming -> incoming);
     }
 
-    /// Asks for a stream and waits for all of it. Where it is cut it is asked for anew.
+    /// Reads a whole response stream, starting over if it is interrupted.
     <Q, R> List<R> all(MethodDescriptor<Q, R> method, Q request, Budget budget) {
         return stream(method, request, Repeat.READ, budget, incoming -> incoming.rest(budget));
     }
 
-    /// Sends a file to the server that is used, and waits for the answer. Nothing is tried again,
-    /// since a stream cannot be read twice: whoever calls this has made sure that the server
-    /// answers.
+    /// Uploads a file to the current server and waits for the response. The input cannot be read
+    /// twice, so there are no retries; the caller must check first that the server is reachable.
     ///
-    /// @param unknown what to say when the answer is lost
+    /// @param unknown appended to the error message if the response is lost
     <Q, R> R upload(MethodDescriptor<Q, R> method, Upload<Q> upload, String unknown) {
         if (channels.isClosed()) {
             throw closed();
@@ -77,11 +76,11 @@ final class Calls {
         return Outgoing.send(channels.channel(channels.current()), method, upload, unknown);
     }
 
-    /// What is sent in the messages of a call.
+    /// Produces the request messages of an upload.
     @FunctionalInterface
     interface Upload<Q> {
 
-        /// Sends all of it.
+        /// Sends all messages to the sink.
         void to(Outgoing.Sink<Q> sink) throws IOException;
     }
 
@@ -139,7 +138,7 @@ final class Calls {
         }
     }
 
-    /// All of the time when there is no other server.
+    /// Returns half of the remaining time, or all of it if there is only one server.
     private long half(long left) {
         return channels.count() > 1
                 ? Math.max(left / 2, Math.min(left, LEAST_PATIENCE_NANOS))
@@ -162,7 +161,7 @@ final class Calls {
         }
     }
 
-    /// The next server is asked at once; when all have failed there is a pause, longer each time.
+    /// Backs off after every server has failed, longer in each round.
     private void pause(Repeat repeat, int failures, Budget budget) {
         if (failures % channels.count() != 0) {
             return;

@@ -23,12 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
-/// The connections to the servers, one each, and the one that is used: it stays until a call on it
-/// fails. Which member it is does not matter, since every one serves everything.
+/// Holds one channel per server and selects the current server, which changes only when a call
+/// fails. Any member can serve any request.
 final class Channels implements AutoCloseable {
 
-    /// How long a connection may be silent, while calls are under way, before it is asked for a
-    /// sign of life, and how long that may take.
+    /// The keepalive interval while calls are in flight, and the keepalive timeout.
     private static final long SILENCE_SECONDS = 10;
 
     private static final long SIGN_OF_LIFE_SECONDS = 5;
@@ -41,9 +40,9 @@ final class Channels implements AutoCloseable {
     private final AtomicInteger current = new AtomicInteger();
     private volatile boolean closed;
 
-    /// @param authority who signs the servers' certificates; if none is given, whom Java trusts
-    /// @param own the certificate and the key of the client, for servers that ask for one
-    /// @param traces tell which trace calls are part of
+    /// @param authority the CA certificates to trust; if empty, Java's trust store
+    /// @param own the client certificate and key for mutual TLS
+    /// @param traces propagates the trace context of calls
     Channels(
             List<Endpoint> endpoints,
             Optional<String> token,
@@ -85,7 +84,7 @@ final class Channels implements AutoCloseable {
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /// TLS by files that may change: connections that are made later see the new ones.
+    /// Creates a TLS context that reloads changed files for new connections.
     private static SslContext tls(Optional<Path> authority, Optional<Client.Certificate> own) {
         SSLContext context =
                 ClientTls.context(
@@ -110,17 +109,17 @@ final class Channels implements AutoCloseable {
                 false);
     }
 
-    /// How many servers there are.
+    /// Returns the number of servers.
     int count() {
         return channels.size();
     }
 
-    /// The number of the one that is used.
+    /// Returns the index of the current server.
     int current() {
         return current.get();
     }
 
-    /// The connection of a number.
+    /// Returns the channel at an index.
     Channel channel(int number) {
         ManagedChannel channel = channels.get(number);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -129,9 +128,9 @@ final class Channels implements AutoCloseable {
         return channel;
     }
 
-    /// Waits until there is a connection, or it has failed.
+    /// Waits until the connection is ready or has failed.
     ///
-    /// @return false when there is neither in time
+    /// @return false on timeout
     boolean awaitConnection(int number, long patienceNanos) throws InterruptedException {
         ManagedChannel channel = channels.get(number);
         long end = System.nanoTime() + patienceNanos;
@@ -147,12 +146,12 @@ final class Channels implements AutoCloseable {
         return true;
     }
 
-    /// Uses the next one, unless somebody else has seen the failure before.
+    /// Switches to the next server, unless another thread already has.
     void leave(int number) {
         current.compareAndSet(number, (number + 1) % channels.size());
     }
 
-    /// Whether nothing can be asked any more.
+    /// Whether the client is closed.
     boolean isClosed() {
         return closed;
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// A client of one or more servers of a cluster, whose store is used like one in this process.
+/// A client for a Concord cluster. Its [Store] has the same API as an embedded one.
 ///
 /// ```java
 /// try (Client client = Client.connect("http://h1:4000,http://h2:4000")) {
@@ -28,19 +28,18 @@ import java.util.regex.Pattern;
 /// }
 /// ```
 ///
-/// Any number of threads may use it, and one is enough for a process: it has a connection to each
-/// server that it has needed. When the one it uses fails it goes on with the next. Reads, and
-/// writes that are safe to repeat, are then made again within their time-out; a write is safe to
-/// repeat because it carries an idempotency key, so it takes effect once. Closing it ends what is
-/// under way.
+/// A client is thread-safe, and one per process is enough. It connects to each server on first use
+/// and fails over to the next when a call fails. Reads and idempotent writes are then retried
+/// within their timeout; an idempotency key ensures that a retried write takes effect only once.
+/// Closing the client cancels calls in flight.
 public final class Client implements AutoCloseable {
 
-    /// How long an operation may take unless it is told otherwise.
+    /// The default timeout of an operation.
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]+");
 
-    /// How a client shows who it is, in PEM.
+    /// A client certificate chain and its private key, as PEM files.
     record Certificate(Path chain, Path key) {}
 
     private final Channels channels;
@@ -63,69 +62,68 @@ public final class Client implements AutoCloseable {
                         Optional::empty);
     }
 
-    /// No other client makes the same.
+    /// Returns a generator of idempotency keys that are unique to this client.
     private static Supplier<String> names() {
         String client = UUID.randomUUID().toString();
         AtomicLong count = new AtomicLong();
         return () -> client + "/" + count.incrementAndGet();
     }
 
-    /// A client of servers without TLS, or with certificates that Java trusts anyway. Connects when
-    /// it is used, so it needs no server to be there yet.
+    /// Creates a client for servers without TLS, or with certificates that Java trusts by default.
+    /// The client connects lazily, so the servers need not be running yet.
     ///
-    /// @param endpoints where they listen: `http://h1:4000,https://h2:4000`; 4000 is the port
-    ///   unless one is given
-    /// @throws ConcordException.InvalidRequest when one of them is none
+    /// @param endpoints comma-separated URLs, such as `http://h1:4000,https://h2:4000`; the default
+    ///     port is 4000
+    /// @throws ConcordException.InvalidRequest if an endpoint is malformed
     public static Client connect(String endpoints) {
         return builder(endpoints).connect();
     }
 
-    /// A client that is told more.
+    /// Returns a builder for a client with a token, TLS files or other options.
     ///
-    /// @throws ConcordException.InvalidRequest when an endpoint is none
+    /// @throws ConcordException.InvalidRequest if an endpoint is malformed
     public static Builder builder(String endpoints) {
         return new Builder(Endpoint.list(endpoints));
     }
 
-    /// The store. Its reads are as fresh as `read.consistency` of the servers says.
+    /// Returns the store. Reads use the server's `read.consistency` by default.
     public Store store() {
         return access.store();
     }
 
-    /// The members of the cluster, and how they are changed. The one thing that a client cannot do
-    /// is [Cluster#compareStates].
+    /// Returns the cluster membership API. Clients do not support [Cluster#compareStates].
     public Cluster cluster() {
         return access.cluster();
     }
 
-    /// The tokens that let clients in, for admins.
+    /// Returns the API for managing access tokens. Requires admin permission.
     public Tokens tokens() {
         return access.tokens();
     }
 
-    /// The roles that tokens have, for admins.
+    /// Returns the API for managing roles. Requires admin permission.
     public AccessRoles roles() {
         return access.roles();
     }
 
-    /// Backups of the whole store and their restore, for admins. Kept ones are those of the member
-    /// that is used.
+    /// Returns the backup and restore API. Requires admin permission. Stored backups are those of
+    /// the member that the client currently uses.
     public Backups backups() {
         return access.backups();
     }
 
-    /// What the member that is used knows of itself.
+    /// Returns the status of the member that the client currently uses.
     public Status status() {
         return access.status();
     }
 
-    /// Ends the connections, and with them calls that are under way.
+    /// Closes the connections and cancels calls in flight.
     @Override
     public void close() {
         channels.close();
     }
 
-    /// How to reach the servers.
+    /// Configures a [Client].
     public static final class Builder {
 
         private final List<Endpoint> endpoints;
@@ -139,9 +137,9 @@ public final class Client implements AutoCloseable {
             this.endpoints = endpoints;
         }
 
-        /// Shows a token with every call.
+        /// Sets the access token sent with every call.
         ///
-        /// @throws ConcordException.InvalidRequest when it cannot be one
+        /// @throws ConcordException.InvalidRequest if the token is malformed
         public Builder token(String secret) {
             if (!TOKEN.matcher(secret).matches()) {
                 throw new ConcordException.InvalidRequest(
@@ -152,26 +150,26 @@ public final class Client implements AutoCloseable {
             return this;
         }
 
-        /// Trusts servers whose certificates this authority has signed, in PEM, and no others. A
-        /// file that changes is read anew for connections that are made later.
+        /// Trusts only server certificates signed by a CA in this PEM file. If the file changes, it
+        /// is reloaded for new connections.
         public Builder authority(Path file) {
             authority = Optional.of(file);
             return this;
         }
 
-        /// Shows a certificate to servers that ask for one. Files that change are read anew for
-        /// connections that are made later.
+        /// Sets the client certificate for mutual TLS. If the files change, they are reloaded for
+        /// new connections.
         ///
-        /// @param chain the certificate, then those between it and its authority, in PEM
-        /// @param key its private key, PKCS#8 in PEM, not encrypted
+        /// @param chain the certificate followed by any intermediate certificates, in PEM
+        /// @param key the unencrypted private key, in PKCS#8 PEM
         public Builder certificate(Path chain, Path key) {
             certificate = Optional.of(new Certificate(chain, key));
             return this;
         }
 
-        /// Lets operations take this long instead of [#DEFAULT_TIMEOUT], all attempts together.
+        /// Sets the timeout of an operation, including retries. The default is [#DEFAULT_TIMEOUT].
         ///
-        /// @throws ConcordException.InvalidRequest when it is not positive
+        /// @throws ConcordException.InvalidRequest if the timeout is not positive
         public Builder timeout(Duration limit) {
             if (!limit.isPositive()) {
                 throw new ConcordException.InvalidRequest(
@@ -181,20 +179,19 @@ public final class Client implements AutoCloseable {
             return this;
         }
 
-        /// Makes what servers do a part of the application's traces: each call carries the
-        /// `traceparent` of W3C Trace Context that this says on the thread that asks. What is not
-        /// well formed, as is an empty text, or has an id of zeros, is no trace.
+        /// Propagates the application's traces to the servers. The supplier runs on the calling
+        /// thread and returns the W3C Trace Context `traceparent` to send with each call. An empty
+        /// or malformed value, or an all-zero id, means no trace.
         public Builder traceContext(Supplier<String> traceparent) {
             traceContext = traceparent;
             return this;
         }
 
-        /// The client.
+        /// Creates the client.
         ///
-        /// @throws ConcordException.InvalidRequest when files for TLS are given and no endpoint
-        ///   speaks it
-        /// @throws ConcordException.OpenFailed when one of them cannot be used, or the class path
-        ///   has other versions of gRPC and protobuf first
+        /// @throws ConcordException.InvalidRequest if TLS files are set but no endpoint uses TLS
+        /// @throws ConcordException.OpenFailed if a TLS file is unusable, or an incompatible
+        ///     version of gRPC or protobuf comes first on the class path
         public Client connect() {
             boolean files = authority.isPresent() || certificate.isPresent();
             if (files && endpoints.stream().noneMatch(Endpoint::secure)) {

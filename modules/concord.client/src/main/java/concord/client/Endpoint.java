@@ -8,18 +8,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Where a server listens.
+/// The address of a server.
 ///
-/// @param host a name or an address
-/// @param port the port of HTTP and gRPC
-/// @param secure whether it speaks TLS
+/// @param host a host name or IP address
+/// @param port the port for HTTP and gRPC
+/// @param secure whether the server uses TLS
 record Endpoint(String host, int port, boolean secure) {
 
     private static final int DEFAULT_PORT = 4000;
 
-    /// The endpoints of a list such as `http://h1:4000,http://h2:4000`.
+    /// Parses a list such as `http://h1:4000,http://h2:4000`.
     ///
-    /// @throws ConcordException.InvalidRequest when one of them is none, or there is none
+    /// @throws ConcordException.InvalidRequest if the list is empty or an endpoint is malformed
     static List<Endpoint> list(String text) {
         List<Endpoint> endpoints =
                 Arrays.stream(Typed.text(text).split(",", -1))

@@ -7,7 +7,7 @@ import io.grpc.Status;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the status that ended a call means.
+/// Translates gRPC statuses into exceptions.
 final class Failures {
 
     private static final Metadata.Key<String> CODE =
@@ -16,12 +16,12 @@ final class Failures {
     private static final Metadata.Key<String> OLDEST_REVISION =
             Metadata.Key.of("concord-oldest-revision", Metadata.ASCII_STRING_MARSHALLER);
 
-    /// How Netty begins to say that an answer is not of TLS; the bytes of it follow.
+    /// The prefix of Netty's error for a plaintext response; a dump of the bytes follows it.
     private static final String NO_TLS = "not an SSL/TLS record";
 
     private Failures() {}
 
-    /// Whether a call that ended so may succeed elsewhere, or later.
+    /// Whether the failure is transient, so that the call may succeed later or on another server.
     static boolean isPassing(Status status, @Nullable Metadata trailers) {
         return switch (status.getCode()) {
             case UNAVAILABLE, CANCELLED, DEADLINE_EXCEEDED -> true;
@@ -31,12 +31,12 @@ final class Failures {
         };
     }
 
-    /// Whether a server said what failed, and not the connection.
+    /// Whether the failure was reported by a server rather than by the transport.
     static boolean isTold(@Nullable Metadata trailers) {
         return code(trailers).isPresent();
     }
 
-    /// What the server reported, as it would have been thrown there.
+    /// Reconstructs the exception that the server threw.
     static ConcordException of(Status status, @Nullable Metadata trailers) {
         String message = message(status);
         return code(trailers)
@@ -60,7 +60,7 @@ final class Failures {
         };
     }
 
-    /// What a status says, for people.
+    /// Returns a readable description of a status.
     static String message(Status status) {
         @Nullable String description = status.getDescription();
         @Nullable Throwable cause = status.getCause();

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Answers that come one after the other. The next one is asked for when this one is taken, so a
-/// slow reader holds up the server, and nothing gathers.
+/// A response stream with back-pressure. The next message is requested only when the previous one
+/// is consumed, so a slow reader slows the server instead of filling a buffer.
 final class Incoming<R> implements AutoCloseable {
 
     private final BlockingClientCall<?, R> call;
@@ -34,10 +34,10 @@ final class Incoming<R> implements AutoCloseable {
         this.trailers = trailers;
     }
 
-    /// Begins a call and waits for nothing.
+    /// Starts a call without blocking.
     static <Q, R> Incoming<R> of(
             Channel channel, MethodDescriptor<Q, R> method, CallOptions options, Q request) {
-        // The call itself forgets them.
+        // The call does not retain its trailers.
         var trailers = new AtomicReference<Metadata>();
         Channel noting =
                 ClientInterceptors.intercept(
@@ -49,9 +49,9 @@ final class Incoming<R> implements AutoCloseable {
                 trailers);
     }
 
-    /// Waits for the first answer, which [#next] then brings.
+    /// Waits for the first response, which [#next] then returns.
     ///
-    /// @throws StatusRuntimeException when none comes in time, or the call ends
+    /// @throws StatusRuntimeException on timeout, or if the call ends first
     void awaitFirst(long patienceNanos) {
         try {
             first =
@@ -67,9 +67,9 @@ final class Incoming<R> implements AutoCloseable {
         }
     }
 
-    /// Waits for all that is still to come.
+    /// Waits for all remaining responses.
     ///
-    /// @throws StatusRuntimeException when it does not come in time, or the call ends otherwise
+    /// @throws StatusRuntimeException if the call fails or times out
     List<R> rest(Budget budget) {
         List<R> rest = new ArrayList<>();
         try {
@@ -86,11 +86,11 @@ final class Incoming<R> implements AutoCloseable {
         }
     }
 
-    /// Waits for the next answer; empty at the end.
+    /// Waits for the next response; returns empty at the end of the stream.
     ///
-    /// @throws StatusRuntimeException when the call ends otherwise, or the thread is interrupted,
-    ///   which stays marked so
-    /// @throws TimeoutException when none comes in time
+    /// @throws StatusRuntimeException if the call fails or the thread is interrupted; the interrupt
+    ///     status is preserved
+    /// @throws TimeoutException if no response arrives in time
     Optional<R> next(long patienceNanos) throws TimeoutException {
         @Nullable R early = first;
         if (early != null) {
@@ -108,9 +108,9 @@ final class Incoming<R> implements AutoCloseable {
         }
     }
 
-    /// Waits for the next answer; empty at the end.
+    /// Waits for the next response; returns empty at the end of the stream.
     ///
-    /// @throws ConcordException when the call ends otherwise, or none comes in time
+    /// @throws ConcordException if the call fails or times out
     Optional<R> waited(Duration patience) {
         try {
             return next(patience.toNanos());
@@ -122,7 +122,7 @@ final class Incoming<R> implements AutoCloseable {
         }
     }
 
-    /// Ends the call, and the wait of whoever waits.
+    /// Cancels the call and unblocks a waiting reader.
     @Override
     public void close() {
         call.cancel("cancelled by the client", null);

@@ -9,15 +9,15 @@ import io.grpc.Channel;
 import java.security.CodeSource;
 import org.jspecify.annotations.Nullable;
 
-/// The libraries that the client needs. On the class path those of an application may stand before
-/// them, and with another version of protobuf a call would never end.
+/// Detects incompatible libraries. An application's versions can shadow the client's on the class
+/// path, and a mismatched protobuf would make calls hang.
 final class Libraries {
 
     private Libraries() {}
 
-    /// Writes and reads a message, which fails where the libraries are others.
+    /// Checks that a message survives serialization and parsing.
     ///
-    /// @throws ConcordException.OpenFailed when they are
+    /// @throws ConcordException.OpenFailed if the libraries are incompatible
     static void check() {
         try {
             GetRequest written =
@@ -30,7 +30,7 @@ final class Libraries {
         }
     }
 
-    /// What is said of libraries that do not fit.
+    /// Returns the exception that reports incompatible libraries.
     static ConcordException.OpenFailed unfit(Throwable cause) {
         return new ConcordException.OpenFailed(
                 "the client is incompatible with the protobuf or gRPC version found first on the"

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Work that is not waited for, each piece on a virtual thread. The writes of one thread wait for
-/// one another, because servers take up calls in any order and they have to take effect in that of
-/// the thread; those of different threads do not.
+/// Runs asynchronous operations on virtual threads. Writes submitted by one thread run one at a
+/// time, because servers may reorder concurrent calls and writes must take effect in program order.
+/// Writes from different threads run concurrently.
 final class OrderedExecutor {
 
-    /// How many pieces of work may be under way or waiting. Beyond it callers wait for room.
+    /// The maximum number of running or queued tasks. Further callers block.
     private static final int ROOM = 4_096;
 
     private final Traces traces;
@@ -24,18 +24,18 @@ final class OrderedExecutor {
     private final Semaphore room = new Semaphore(ROOM);
     private final ConcurrentHashMap<Thread, CompletableFuture<?>> lanes = new ConcurrentHashMap<>();
 
-    /// @param traces say what a thread's work belongs to, so that it belongs there on another too
+    /// @param traces supplies the caller's trace context, which is carried over to the task
     OrderedExecutor(Traces traces) {
         this.traces = traces;
     }
 
-    /// Does something at once.
+    /// Starts a task immediately.
     <T> CompletableFuture<T> now(Budget budget, Supplier<T> work) {
         enter(budget);
         return leaving(CompletableFuture.supplyAsync(traced(work), threads));
     }
 
-    /// Does something after all that this thread has asked for before.
+    /// Starts a task after the calling thread's earlier ordered tasks have finished.
     <T> CompletableFuture<T> next(Budget budget, Supplier<T> work) {
         enter(budget);
         Thread lane = Thread.currentThread();
@@ -71,7 +71,7 @@ final class OrderedExecutor {
         }
     }
 
-    /// A copy, so that whoever completes or cancels it does not change what the lane waits for.
+    /// Returns a copy, so that a caller cannot break the order by completing or cancelling it.
     private <T> CompletableFuture<T> leaving(CompletableFuture<T> done) {
         var _ = done.whenComplete((_, _) -> room.release());
         return done.copy();

@@ -15,24 +15,24 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A call whose requests go out one after the other, as the server takes them.
+/// A client-streaming call with flow control.
 final class Outgoing {
 
     private Outgoing() {}
 
-    /// Takes the next request.
+    /// Accepts request messages.
     @FunctionalInterface
     interface Sink<Q> {
 
-        /// Waits until there is room for it.
+        /// Sends a request, blocking until the stream is ready.
         ///
-        /// @return false when the server wants no more: it has answered, or refused
+        /// @return false if the server has already responded or failed the call
         boolean send(Q request);
     }
 
-    /// Sends all requests and waits for the answer, however long that takes.
+    /// Sends all requests and waits for the response, without a timeout.
     ///
-    /// @param unknown what to say when the server has all of them and its answer is lost
+    /// @param unknown appended to the error message if everything was sent but the response is lost
     static <Q, R> R send(
             Channel channel,
             MethodDescriptor<Q, R> method,

@@ -20,31 +20,31 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Entries that come in parts, as a stream that asks for a part when it has used up the one before.
+/// Streams entries page by page, requesting a page when the previous one is consumed.
 ///
-/// Where it is cut it goes on, at another server where there is one, behind the entries that have
-/// come and as of the revision that it began with: nothing is missed, nothing comes twice.
+/// An interrupted stream resumes after the last entry received, at the same revision and on another
+/// server if there is one. No entry is skipped or repeated.
 final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
 
     private static final System.Logger LOG = System.getLogger("concord.client");
 
-    /// What can be asked for in parts.
+    /// Describes a paged method.
     ///
-    /// @param method how it is asked for
-    /// @param entries the entries of a part
-    /// @param revision the revision of a part
-    /// @param rest what is left of a request when so much of it has come; nothing when all has
+    /// @param method the gRPC method
+    /// @param entries extracts the entries of a page
+    /// @param revision extracts the revision of a page
+    /// @param rest builds the request for the remaining entries; empty if there are none
     record Kind<Q, R>(
             MethodDescriptor<Q, R> method,
             Function<R, List<concord.proto.v1.Entry>> entries,
             ToLongFunction<R> revision,
             BiFunction<Q, Come, Optional<Q>> rest) {}
 
-    /// How much has come.
+    /// The progress of a stream.
     ///
-    /// @param revision the revision that it shows
-    /// @param last the key of the last entry, empty when none has come
-    /// @param count how many entries there were
+    /// @param revision the revision being read
+    /// @param last the last key received; empty before the first entry
+    /// @param count the number of entries received
     record Come(long revision, ByteString last, int count) {}
 
     private final Remote remote;
@@ -66,9 +66,9 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
         this.server = remote.calls().channels().current();
     }
 
-    /// Asks, and waits for the first part.
+    /// Sends the request and waits for the first page.
     ///
-    /// @return the stream; it has to be closed, or read to its end
+    /// @return a stream that must be closed or fully consumed
     static <Q, R> Stream<Entry> stream(Remote remote, Kind<Q, R> kind, Q asked) {
         var parts = new Parts<>(remote, kind, asked);
         return StreamSupport.stream(parts, false).onClose(parts::close);
@@ -93,9 +93,9 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
         return true;
     }
 
-    /// Takes the next part.
+    /// Fetches the next page.
     ///
-    /// @return false when there is none
+    /// @return false at the end
     private boolean more() {
         while (true) {
             try {
@@ -134,7 +134,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
         part = kind.entries.apply(next).iterator();
     }
 
-    /// Refuses to go on where the end was wanted, or is meant.
+    /// Throws if the stream was closed deliberately or the failure is permanent.
     private void check(StatusRuntimeException failure) {
         if (closed) {
             throw new ConcordException.Unavailable("the stream is closed");
@@ -150,9 +150,9 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
         }
     }
 
-    /// Asks for what is left, on the server that is next, with the time of an operation.
+    /// Requests the remaining entries from the next server, with a fresh timeout.
     ///
-    /// @return false when the server has told no revision to go on with
+    /// @return false if the server reported no revision to resume at
     private boolean goesOn(String why) {
         if (come.revision == 0) {
             return false;

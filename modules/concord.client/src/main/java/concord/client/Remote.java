@@ -9,10 +9,10 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
 
-/// The servers, as one request sees them.
+/// Makes the calls of one request.
 ///
-/// @param calls how they are asked
-/// @param context how fresh reads are, and how long the request may take
+/// @param calls the transport
+/// @param context the read consistency and timeout of the request
 record Remote(Calls calls, Context context) {
 
     Duration timeout() {
@@ -39,14 +39,14 @@ record Remote(Calls calls, Context context) {
         return calls.open(method, request, Repeat.READ, budget());
     }
 
-    /// Asks for a stream and reads it to its end.
+    /// Reads a whole response stream.
     <Q, R> List<R> all(MethodDescriptor<Q, R> method, Q request) {
         return calls.all(method, request, budget());
     }
 
-    /// Sends a file to a server that answers: one that is gone is left before the first byte.
+    /// Uploads a file, skipping unreachable servers before the first byte is sent.
     ///
-    /// @param unknown what to say when the answer is lost
+    /// @param unknown appended to the error message if the response is lost
     <Q, R> R upload(MethodDescriptor<Q, R> method, Calls.Upload<Q> upload, String unknown) {
         var _ = read(ClusterGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
         return calls.upload(method, upload, unknown);

@@ -23,13 +23,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The backups of the server that is used.
+/// Backup operations on the current server.
 final class RemoteBackups {
 
-    /// What every server takes in one message.
+    /// A chunk size that every server accepts.
     private static final int PIECE_BYTES = 32 << 10;
 
-    /// A backup is written before any of it comes.
+    /// Long, because the server writes the whole backup before it sends the first byte.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final Remote remote;
@@ -92,7 +92,7 @@ final class RemoteBackups {
         }
     }
 
-    /// The file that comes in the messages behind the first.
+    /// Reads the file from the chunks that follow the first message.
     private static final class Pieces extends InputStream {
 
         private final Incoming<CreateBackupResponse> incoming;
@@ -147,7 +147,7 @@ final class RemoteBackups {
         return Backups.backup(remote.upload(BackupGrpc.getVerifyMethod(), upload, "").getFile());
     }
 
-    /// @return whether the other side has taken all of it
+    /// @return whether the server accepted the whole file
     private static boolean sendPieces(InputStream file, Outgoing.Sink<ByteString> sink)
             throws IOException {
         for (byte[] piece = file.readNBytes(PIECE_BYTES);

@@ -70,13 +70,13 @@ import java.util.function.Supplier;
 
 /// Sends requests to servers.
 ///
-/// @param calls how they are asked
-/// @param lanes the order of writes that are not waited for
-/// @param names makes the idempotency keys of this client
+/// @param calls the transport
+/// @param lanes orders asynchronous writes
+/// @param names generates this client's idempotency keys
 record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
         implements Handler {
 
-    /// A new member has to catch up first.
+    /// The timeout of a membership change, which includes a new member catching up.
     private static final Duration CHANGE = Duration.ofMinutes(10);
 
     private static final Parts.Kind<LookupRequest, LookupResponse> LOOKUP =
@@ -142,7 +142,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                                             Repeat.UNSEEN_WRITE)
                                     .getLease());
             case LeaseRequest.KeepAlive(long id) -> {
-                // A stream of one question and its answer.
+                // Uses the stream for a single request and response.
                 var response =
                         remote.ask(
                                 LeaseGrpc.getKeepAliveMethod(),
@@ -185,7 +185,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
         return found(() -> remote.read(LeaseGrpc.getInfoMethod(), request));
     }
 
-    /// What a server has; empty where it has nothing of that name.
+    /// Runs a read and maps "not found" to an empty result.
     private static <T> Optional<T> found(Supplier<T> read) {
         try {
             return Optional.of(read.get());

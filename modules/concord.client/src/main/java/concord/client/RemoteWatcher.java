@@ -22,11 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// A watch on a server, which goes on at another one where it was cut: from the revision and the
-/// position within it that have come, so nothing is missed and nothing comes twice. It tries as
-/// long as it is read.
+/// A watch with failover. After a disconnect it resumes from the last revision and position
+/// received, so no change is skipped or repeated. It keeps reconnecting as long as it is read.
 ///
-/// What a revision changed may come in several messages and is given out when all have come.
+/// A revision may span several messages and is delivered only when complete.
 final class RemoteWatcher implements Watcher {
 
     private static final System.Logger LOG = System.getLogger("concord.client");
@@ -37,16 +36,16 @@ final class RemoteWatcher implements Watcher {
     private volatile boolean closed;
     private volatile @Nullable Incoming<WatchResponse> incoming;
 
-    /// The server that is asked now, when it was, and whether it has answered since.
+    /// The current server, when the request was sent, and whether the server has responded.
     private int server;
 
     private long askedNanos;
     private boolean answered;
 
-    /// Not before then is the next one asked.
+    /// The earliest time of the next attempt.
     private long pauseEndNanos;
 
-    /// The revision to go on from, and how many of its changes have come: those gathered here.
+    /// The revision to resume from. The number of buffered changes is the position within it.
     private long revision;
 
     private final List<Change> gathered = new ArrayList<>();
@@ -56,7 +55,7 @@ final class RemoteWatcher implements Watcher {
         this.wanted = wanted;
     }
 
-    /// Begins a watch. What changes from now on is heard of.
+    /// Starts a watch that sees every change made after this method returns.
     static Watcher begin(Remote remote, Watch watch) {
         var watcher = new RemoteWatcher(remote, request(remote, watch));
         var first = remote.open(WatchGrpc.getWatchMethod(), watcher.wanted);
@@ -137,7 +136,7 @@ final class RemoteWatcher implements Watcher {
 
     /// Reads a message.
     ///
-    /// @return what a revision changed, once all of it has come
+    /// @return the changes of a revision, once it is complete
     private @Nullable Changes read(Incoming<WatchResponse> from, Budget budget)
             throws TimeoutException {
         try {
@@ -167,13 +166,13 @@ final class RemoteWatcher implements Watcher {
         return null;
     }
 
-    /// A server that has not answered at all has the time of an operation for it.
+    /// Limits the wait for a server's first response to the operation timeout.
     private long patience(Budget budget) {
         long left = Math.max(0, budget.leftNanos());
         return answered ? left : Math.clamp(answerNanos(), 0, left);
     }
 
-    /// How long the server that is asked now may still take to answer.
+    /// Returns the time that the current server has left to respond.
     private long answerNanos() {
         return new Budget(askedNanos, remote.timeout()).leftNanos();
     }
@@ -213,9 +212,9 @@ final class RemoteWatcher implements Watcher {
         }
     }
 
-    /// Asks the server that is used now to go on. Waits for nothing but the end of the pause.
+    /// Resumes the watch on the current server. Blocks only for the backoff.
     ///
-    /// @return false when that is later than the caller waits
+    /// @return false if the backoff outlasts the caller's budget
     private boolean reconnect(Budget budget) {
         long pause = pauseEndNanos - System.nanoTime();
         if (pause > 0) {

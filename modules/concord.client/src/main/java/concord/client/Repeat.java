@@ -1,14 +1,12 @@
 package concord.client;
 
-/// When a call that has failed on the way may be made again.
+/// The retry policy of a call after a transport failure.
 enum Repeat {
-    /// It reads, and changes nothing.
+    /// A read, which is always safe to retry.
     READ(true, false),
-    /// It changes something, and doing so twice is the same as once: it has an idempotency key, or
-    /// sets what is set already.
+    /// An idempotent write: it has an idempotency key, or repeating it changes nothing.
     SAME_WRITE(true, true),
-    /// It changes something, and twice is not the same: only while it is certain that no server has
-    /// seen it.
+    /// A non-idempotent write, retried only if it certainly reached no server.
     UNSEEN_WRITE(false, true);
 
     final boolean anywhere;

@@ -6,13 +6,13 @@ import concord.proto.v1.QueryRequest;
 import concord.proto.v1.RangeRequest;
 import java.util.Optional;
 
-/// What is left of a request when some of its answer has come.
+/// Builds the requests that resume interrupted streams.
 final class Rest {
 
     private Rest() {}
 
-    /// What is left of a range. The server that goes on may be behind the one before, so it has to
-    /// make sure that it has the revision.
+    /// Resumes a range. The new server may lag behind the previous one, so it must first catch up
+    /// to the revision.
     static Optional<RangeRequest> of(RangeRequest asked, Parts.Come come) {
         var rest = asked.toBuilder().setRevision(come.revision());
         rest.setConsistency(Consistency.CONSISTENCY_STRONG);
@@ -26,7 +26,7 @@ final class Rest {
         return asked.hasLimit() && left <= 0 ? Optional.empty() : Optional.of(rest.build());
     }
 
-    /// What is left of a query.
+    /// Resumes a query.
     static Optional<QueryRequest> of(QueryRequest asked, Parts.Come come) {
         var rest = asked.toBuilder().setRevision(come.revision());
         rest.setConsistency(Consistency.CONSISTENCY_STRONG);
@@ -40,7 +40,7 @@ final class Rest {
         return asked.hasLimit() && left <= 0 ? Optional.empty() : Optional.of(rest.build());
     }
 
-    /// What is left of a look-up, whose order is not that of keys.
+    /// Resumes an index lookup, which is not in key order.
     static Optional<LookupRequest> of(LookupRequest asked, Parts.Come come) {
         return Optional.of(
                 asked.toBuilder()

@@ -5,16 +5,16 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
 
-/// How far an attempt has come. What no server has seen can have had no effect.
+/// Records whether an attempt was sent. An attempt that reached no server had no effect.
 final class Sent extends ClientStreamTracer.Factory {
 
     private volatile boolean begun;
     private volatile boolean out;
 
-    /// Whether a server may have seen an attempt that has failed.
+    /// Whether a failed attempt may have reached a server.
     ///
-    /// When the connection has failed, it is known whether anything went out. A call that ended for
-    /// another reason may have ended while its first bytes were on their way.
+    /// After a connection failure, it is known whether anything was sent. A call that ended for
+    /// another reason may have had its first bytes in flight.
     boolean mayHaveBeenSeen(Status failure) {
         return failure.getCode() == Status.Code.UNAVAILABLE ? out : begun;
     }

@@ -11,7 +11,7 @@ import io.grpc.MethodDescriptor;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Tells servers which trace a call is part of, by the headers of W3C Trace Context.
+/// Adds W3C Trace Context headers to calls.
 final class Traces implements ClientInterceptor {
 
     private static final Metadata.Key<String> PARENT =
@@ -22,12 +22,12 @@ final class Traces implements ClientInterceptor {
 
     private final Supplier<String> application;
 
-    /// @param application the `traceparent` of what a thread of the application does
+    /// @param application supplies the `traceparent` of the calling thread
     Traces(Supplier<String> application) {
         this.application = application;
     }
 
-    /// What this thread's work belongs to.
+    /// Returns the trace context of the current thread.
     TraceContext now() {
         TraceContext within = TraceContext.current();
         return within.isPresent()

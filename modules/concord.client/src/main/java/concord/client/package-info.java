@@ -1,2 +1,2 @@
-/// A client of Concord's servers. Begin with [concord.client.Client].
+/// The Java client for Concord servers. Start with [concord.client.Client].
 package concord.client;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/// The audit trail of the member that is asked, streamed.
+/// Streams the audit trail of this member.
 final class AuditRoutes {
 
     private static final long LIMIT = 1_000;
@@ -36,7 +36,7 @@ final class AuditRoutes {
         Stream<String> lines = exchange.access().audit().query(asked(exchange.query()));
         Iterator<String> each = lines.iterator();
         try {
-            // Whatever is wrong shows now, while there can still be an answer that says so.
+            // Fail now, while an error response can still be sent.
             var _ = each.hasNext();
         } catch (RuntimeException e) {
             lines.close();

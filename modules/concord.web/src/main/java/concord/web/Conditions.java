@@ -15,17 +15,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What has to hold of a key for a write to take effect: one condition at most, from the body, the
-/// query or the headers of a request.
+/// Parses and checks request conditions. A write has at most one, in its body, query or headers.
 final class Conditions {
 
     private static final String WEAK = "W/";
 
     private Conditions() {}
 
-    /// The condition of a request that has no JSON body, in its query.
+    /// Returns the condition in the query of a request without a JSON body.
     ///
-    /// @throws ConcordException.InvalidRequest when there are several
+    /// @throws ConcordException.InvalidRequest if there is more than one
     static Condition of(Exchange exchange) {
         var query = exchange.query();
         return ConditionFields.single(
@@ -46,11 +45,11 @@ final class Conditions {
         }
     }
 
-    /// The condition of the headers (RFC 9110 §13): `If-Match` with one ETag or `*`,
+    /// Returns the precondition in the headers (RFC 9110 §13): `If-Match` with one ETag or `*`, or
     /// `If-None-Match: *`.
     ///
-    /// @throws concord.web.http.FailureException as `CONDITION_FAILED` when the ETag is a weak one,
-    ///   which says only that what there is means the same
+    /// @throws concord.web.http.FailureException with `CONDITION_FAILED` for a weak ETag, which
+    ///     asserts only semantic equivalence
     static Condition ofHeaders(Exchange exchange) {
         List<Condition> found = new ArrayList<>(1);
         exchange.header(HeaderNames.IF_MATCH)
@@ -86,7 +85,7 @@ final class Conditions {
                 return Long.parseLong(tag.substring(1, tag.length() - 1));
             }
         } catch (NumberFormatException e) {
-            // said below
+            // reported below
         }
         throw new ConcordException.InvalidRequest(
                 HeaderNames.IF_MATCH.defaultCase()
@@ -95,7 +94,7 @@ final class Conditions {
                         + "'; it must be * or the ETag of a GET, such as \"12\"");
     }
 
-    /// The one condition of a request, wherever it stands.
+    /// Returns the request's single condition, from either source.
     static Condition only(Condition named, Condition header) {
         if (named.equals(Condition.ALWAYS)) {
             return header;
@@ -106,9 +105,9 @@ final class Conditions {
         return named;
     }
 
-    /// Throws what a client is told of a write that had no effect.
+    /// Throws the error for a write that had no effect.
     ///
-    /// @param fromHeader what its headers ask for, which has a status of its own
+    /// @param fromHeader the header precondition, which fails with its own status
     static void check(Outcome outcome, Key key, Condition fromHeader) {
         boolean header = !fromHeader.equals(Condition.ALWAYS);
         switch (outcome) {
@@ -130,9 +129,9 @@ final class Conditions {
         }
     }
 
-    /// Refuses a read whose `If-Match` names other ETags than this one.
+    /// Rejects a read whose `If-Match` does not include this ETag.
     ///
-    /// @throws concord.web.http.FailureException as `CONDITION_FAILED`
+    /// @throws concord.web.http.FailureException with `CONDITION_FAILED`
     static void requireMatch(Exchange exchange, String etag) {
         Optional<String> tags = exchange.header(HeaderNames.IF_MATCH);
         if (tags.isPresent() && !names(tags.get(), etag::equals)) {
@@ -142,8 +141,8 @@ final class Conditions {
         }
     }
 
-    /// Whether the client of a read has this already: its `If-None-Match` names the ETag, which a
-    /// proxy may have made a weak one.
+    /// Whether `If-None-Match` includes the ETag. The comparison is weak, because a proxy may have
+    /// weakened the tag.
     static boolean isKnown(Exchange exchange, String etag) {
         return exchange.header(HeaderNames.IF_NONE_MATCH)
                 .map(tags -> names(tags, tag -> tag.equals(etag) || tag.equals(WEAK + etag)))

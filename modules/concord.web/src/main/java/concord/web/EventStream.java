@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Changes as Server-Sent Events (the HTML standard, §9.2). What the client does not read stays in
-/// the store's history: nothing is queued for it.
+/// Writes changes as Server-Sent Events (HTML standard, §9.2). Nothing is queued for a slow client:
+/// unread changes stay in the store's history.
 final class EventStream {
 
-    /// How long nothing happens before a client and the proxies between hear that it is still
-    /// there.
+    /// The idle time before a heartbeat is sent to the client and any proxies.
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
     private final Watcher watcher;
@@ -31,14 +30,14 @@ final class EventStream {
         this.last = last;
     }
 
-    /// What comes first: an id without an event, so that a client that is cut before the first
-    /// event resumes from here.
+    /// Returns the stream's preamble: an id without an event, so that a client disconnected before
+    /// the first event resumes from here.
     String greeting() {
         return "retry: 1000\nid: " + last + "\n\n";
     }
 
-    /// Writes until the client goes or may no longer read, the store closes, or history is
-    /// forgotten before it was read.
+    /// Writes events until the client disconnects or loses permission, the store closes, or unread
+    /// history is compacted.
     void write(OutputStream out) throws IOException {
         while (true) {
             Optional<Changes> changes;
@@ -56,7 +55,8 @@ final class EventStream {
             if (changes.isPresent()) {
                 write(out, changes.get());
             } else {
-                // An id without an event again: of what was passed by, nothing is asked for.
+                // Send an id without an event, so that a reconnect skips the revisions already
+                // passed.
                 last = last.passed(watcher.passed());
                 text(out, ":\nid: " + last + "\n\n");
             }
@@ -96,9 +96,9 @@ final class EventStream {
                 .ifPresent(entry -> data.object("previous", it -> EntryJson.fields(it, entry)));
     }
 
-    /// Says why nothing more comes.
+    /// Writes the final event, with the reason that the stream ends.
     ///
-    /// @param oldestRevision where to begin again; 0 when that is of no use
+    /// @param oldestRevision the revision to restart from, or 0 if not applicable
     private static void ended(
             OutputStream out, String event, ConcordException failure, long oldestRevision)
             throws IOException {

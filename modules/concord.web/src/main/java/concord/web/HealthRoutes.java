@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// What load balancers and people ask first: is it there, and does it serve?
+/// Liveness and readiness probes.
 final class HealthRoutes {
 
     private final Concord concord;
@@ -34,7 +34,7 @@ final class HealthRoutes {
         });
     }
 
-    /// Fails while the member does not serve, so that nobody is sent to it.
+    /// Fails while the member is not ready, so that load balancers avoid it.
     private Answer ready(Exchange exchange) {
         Status status = concord.status();
         if (!status.ready()) {

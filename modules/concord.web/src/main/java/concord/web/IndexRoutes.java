@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Secondary indexes: declared, listed, dropped, looked up.
+/// Routes to create, list, drop and look up secondary indexes.
 final class IndexRoutes {
 
     private static final String ONE = "/indexes/{name}";
@@ -109,7 +109,7 @@ final class IndexRoutes {
         return Answer.streamed(held, data -> EntryJson.keys(data, "keys", () -> held));
     }
 
-    /// A value in a query: JSON, or a text without its quotes when it is no JSON.
+    /// Parses a query parameter as JSON, falling back to an unquoted string.
     private static Value json(String text) {
         try {
             return Value.json(text);

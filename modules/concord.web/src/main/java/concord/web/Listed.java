@@ -17,8 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Entries on their way to a client, as many as it asked for: read one after the other, never held
-/// together.
+/// Streams a page of entries to a client without holding it in memory.
 final class Listed implements Iterator<Entry> {
 
     private final Iterator<Entry> entries;
@@ -28,13 +27,13 @@ final class Listed implements Iterator<Entry> {
     private Listed(Iterator<Entry> entries, long limit) {
         this.entries = entries;
         this.left = limit;
-        // Whatever forbids to read shows now, while there can still be an answer that says so.
+        // Fail now, while an error response can still be sent.
         var _ = this.entries.hasNext();
     }
 
-    /// `{"entries":[…],"next_cursor":…}` of what a range holds.
+    /// Responds with `{"entries":[…],"next_cursor":…}` for a range.
     ///
-    /// @param limit how many
+    /// @param limit the page size
     static Answer answer(
             Store store, Range range, int limit, BiConsumer<JsonOutput, Entry> fields) {
         Pages pages = new Pages(store, range.limit(limit));
@@ -46,9 +45,9 @@ final class Listed implements Iterator<Entry> {
                 });
     }
 
-    /// The same of what a query finds.
+    /// Responds with a page of query results.
     ///
-    /// @param found what to list, at least one more than `limit` where there is more
+    /// @param found the results, with more than `limit` entries if another page follows
     static Answer answer(Stream<Entry> found, long limit, BiConsumer<JsonOutput, Entry> fields) {
         ExpiringStream<Entry> held = new ExpiringStream<>(found);
         try {
@@ -65,9 +64,9 @@ final class Listed implements Iterator<Entry> {
         }
     }
 
-    /// How an entry is written.
+    /// Returns the JSON writer for entries.
     ///
-    /// @param now when times to live are wanted, the store whose log time counts
+    /// @param now the store whose log time is used to compute TTLs, if they are requested
     static BiConsumer<JsonOutput, Entry> form(boolean keysOnly, @Nullable Store now) {
         return (json, entry) -> {
             if (keysOnly) {
@@ -87,7 +86,7 @@ final class Listed implements Iterator<Entry> {
         writeCursor(data, next);
     }
 
-    /// Writes the field `next_cursor`: the key behind which the next page begins, if there is one.
+    /// Writes `next_cursor`, the key after which the next page starts, if there is one.
     static void writeCursor(JsonOutput data, Optional<Key> next) {
         data.text("next_cursor", next.map(Ranges::cursor));
     }

@@ -9,14 +9,15 @@ import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out whether the server can listen, before Helidon tries: that one only logs why it cannot.
+/// Checks the listen address before Helidon binds to it, because Helidon only logs the cause of a
+/// failure.
 final class ListenAddress {
 
     private ListenAddress() {}
 
-    /// The address to listen on, which was free when it was tried.
+    /// Resolves the address and checks that it is free.
     ///
-    /// @throws ConcordException.OpenFailed when it was not, or is none of this machine's
+    /// @throws ConcordException.OpenFailed if it is in use or not local
     static InetSocketAddress of(String host, int port) {
         InetSocketAddress address = new InetSocketAddress(resolve(host), port);
         try (ServerSocketChannel trial = ServerSocketChannel.open()) {
@@ -27,7 +28,7 @@ final class ListenAddress {
         }
     }
 
-    /// The failure for an address that could not be listened on.
+    /// Returns the exception for a failed bind.
     static ConcordException.OpenFailed refused(
             InetSocketAddress address, String why, @Nullable IOException cause) {
         String host = address.getHostString();

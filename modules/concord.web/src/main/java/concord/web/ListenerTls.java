@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLParameters;
 
-/// TLS on the listener: `tls.cert`, `tls.key`, `tls.client-ca` and `tls.client-auth`.
+/// Configures TLS on the listener from `tls.cert`, `tls.key`, `tls.client-ca` and
+/// `tls.client-auth`.
 ///
-/// TLS 1.2 and 1.3, and of their cipher suites only those with forward secrecy and authenticated
+/// Allows TLS 1.2 and 1.3, and only cipher suites with forward secrecy and authenticated
 /// encryption.
 final class ListenerTls {
 
@@ -44,7 +45,7 @@ final class ListenerTls {
                             + " and none otherwise",
                     "Whether a certificate is requested or required from HTTP clients.");
 
-    /// All of them.
+    /// The TLS settings of the listener.
     static final List<Setting<?>> SETTINGS = List.of(CERT, KEY, CLIENT_CA, CLIENT_AUTH);
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -63,11 +64,12 @@ final class ListenerTls {
 
     private ListenerTls() {}
 
-    /// TLS as it is set.
+    /// Builds the TLS configuration.
     ///
-    /// @return empty when none is set
-    /// @throws ConcordException.InvalidRequest when the settings do not fit together
-    /// @throws ConcordException.OpenFailed when a file cannot be used; says which and what to do
+    /// @return empty if TLS is not configured
+    /// @throws ConcordException.InvalidRequest if the settings are inconsistent
+    /// @throws ConcordException.OpenFailed if a file is unusable; the message names the file and a
+    ///     fix
     static Optional<Tls> of(Settings settings) {
         return files(settings).map(files -> tls(files, clientAuth(settings)));
     }
@@ -86,7 +88,7 @@ final class ListenerTls {
         return Tls.builder().sslContext(reloading.context()).sslParameters(parameters).build();
     }
 
-    /// What is set, checked together.
+    /// Returns the configured files, after checking the settings for consistency.
     private static Optional<TlsFiles> files(Settings settings) {
         boolean hasCert = isSet(settings, CERT);
         if (hasCert != isSet(settings, KEY)) {

@@ -5,8 +5,8 @@ import concord.web.http.Route;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The description of the API for programs: OpenAPI 3.1, kept by hand beside the routes, and held
-/// against them by a test in both directions.
+/// Serves the OpenAPI 3.1 description. It is not generated; a test checks it against the routes in
+/// both directions.
 final class OpenApiRoutes {
 
     private static final String DOCUMENT = "openapi.json";

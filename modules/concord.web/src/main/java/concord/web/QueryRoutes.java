@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// What a query finds: its entries, their number, how they are found, and their end.
+/// Routes to run, count, explain and delete by queries.
 final class QueryRoutes {
 
     private static final String FORM = "{\"prefix\": …, \"where\": …}";
@@ -77,8 +77,8 @@ final class QueryRoutes {
         return ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// The query of a body. Its cursor is one of ours, which stands for any key; that of
-    /// [Query#parse] is a key that is text.
+    /// Parses the query in the body. The HTTP cursor can encode any key, unlike the cursor of
+    /// [Query#parse], which is a text key.
     private Query query(Exchange exchange) {
         JsonFields fields = stores.json(exchange, FORM);
         ObjectNode tree = JsonNodeFactory.instance.objectNode();

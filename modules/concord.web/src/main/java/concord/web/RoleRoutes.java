@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Roles: which grants a token has by its name.
+/// Routes to manage roles and their grants.
 final class RoleRoutes {
 
     private static final String ALL = "/roles";

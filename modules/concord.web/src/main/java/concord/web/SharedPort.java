@@ -19,25 +19,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP/1.1 and HTTP/2 on one port, told apart by the first bytes of a client.
+/// Serves HTTP/1.1 and HTTP/2 on one port, detecting the protocol from the client's first bytes.
 ///
-/// Helidon would do so before it counts the connection among those that it closes: one whose client
-/// has said nothing would hold up the end of the server.
+/// Helidon's own detection runs before it registers the connection for closing, so a silent client
+/// would delay shutdown.
 final class SharedPort implements ServerConnectionSelector {
 
     private static final byte[] PREFACE =
             "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    /// An empty SETTINGS frame, which comes first from both sides (RFC 9113, §3.4).
+    /// An empty SETTINGS frame, which each side sends first (RFC 9113, §3.4).
     private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
 
     private static final byte GOAWAY = 7;
     private static final int ENHANCE_YOUR_CALM = 11;
 
-    /// How long a client beyond the limit may say nothing.
+    /// The idle timeout of a connection over the limit.
     private static final Duration PATIENCE_BEYOND = Duration.ofSeconds(5);
 
-    /// Longer than any connection may be idle.
+    /// Exceeds every idle timeout.
     private static final Duration TOO_LONG = Duration.ofDays(1);
 
     private final ServerConnectionSelector http1;
@@ -113,7 +113,7 @@ final class SharedPort implements ServerConnectionSelector {
             }
         }
 
-        /// Ends a connection of HTTP/2 before it has begun. None of its requests was looked at.
+        /// Closes an HTTP/2 connection before any of its requests is processed.
         private void refuse(String why) {
             byte[] reason = why.getBytes(StandardCharsets.US_ASCII);
             int length = 2 * Integer.BYTES + reason.length;

@@ -11,14 +11,14 @@ import concord.web.http.Failure;
 import java.time.Duration;
 import java.util.Set;
 
-/// What a request asks of the store, whatever it is: how fresh, how long, and how large its body
-/// may be. The one place where a request gets a store from.
+/// Applies the options common to all requests: consistency, timeout and body size limit. Routes
+/// obtain their store only through this class.
 final class Stores {
 
-    /// The query parameter that says how fresh a read has to be.
+    /// The query parameter for the read consistency.
     static final String CONSISTENCY = "consistency";
 
-    /// The query parameter that says how long an operation may take.
+    /// The query parameter for the operation timeout.
     static final String TIMEOUT = "timeout";
 
     private final long valueMaxBytes;
@@ -27,10 +27,9 @@ final class Stores {
         this.valueMaxBytes = concord.settings().get(Settings.VALUE_MAX_BYTES);
     }
 
-    /// The store as a request wants it and its caller may use it: with its `consistency` and its
-    /// `timeout`.
+    /// Returns the caller's view of the store, with the request's `consistency` and `timeout`.
     ///
-    /// @throws ConcordException.InvalidRequest when one of them is not as it should be
+    /// @throws ConcordException.InvalidRequest if either parameter is invalid
     Store of(Exchange exchange) {
         Store asked = exchange.access().store();
         var level = exchange.query().text(CONSISTENCY);
@@ -59,9 +58,9 @@ final class Stores {
         return valueMaxBytes;
     }
 
-    /// The fields of a JSON body.
+    /// Parses a JSON body.
     ///
-    /// @param form how it has to look, for messages
+    /// @param form the expected shape, for error messages
     JsonFields json(Exchange exchange, String form) {
         String type = exchange.contentType().orElse("");
         if (!type.equals("application/json")) {
@@ -70,12 +69,12 @@ final class Stores {
         return body(exchange, form);
     }
 
-    /// The time of a body that is `{"ttl": seconds}`.
+    /// Parses a body of the form `{"ttl": seconds}`.
     Duration ttl(Exchange exchange) {
         return json(exchange, "{\"ttl\": seconds}").only(Set.of("ttl")).required("ttl").ttl();
     }
 
-    /// The fields of a JSON body whose type was looked at.
+    /// Parses a JSON body whose content type has already been checked.
     JsonFields body(Exchange exchange, String form) {
         return JsonFields.read(
                 exchange.body(valueMaxBytes + HttpEndpoint.ENVELOPE_BYTES), "the body", form);

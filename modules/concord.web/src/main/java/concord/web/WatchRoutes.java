@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// Changes as they happen, as Server-Sent Events.
+/// Streams changes as Server-Sent Events.
 final class WatchRoutes {
 
     private static final String TYPE = "text/event-stream";
@@ -56,8 +56,8 @@ final class WatchRoutes {
                         Stores.CONSISTENCY));
     }
 
-    /// An `EventSource` tries again after the end of a stream, and never after another status: so
-    /// it gets a stream that ends while there is nothing to watch.
+    /// Starts a watch. An `EventSource` reconnects when a stream ends, but not after an error
+    /// status, so it gets an empty stream while watching is unavailable.
     private Answer watch(Exchange exchange) {
         try {
             return begun(exchange);
@@ -103,7 +103,7 @@ final class WatchRoutes {
         return Range.closed(Key.of(key.get()), Key.of(key.get()));
     }
 
-    /// What the client has had last: what it says, or everything until now.
+    /// Returns the client's resume position, or the current revision if it sent none.
     private static EventId after(Exchange exchange, Store store, Range range) {
         Optional<String> last = exchange.header(LAST_EVENT_ID).filter(id -> !id.isEmpty());
         if (last.isPresent()) {
@@ -128,12 +128,11 @@ final class WatchRoutes {
         return EnumSet.copyOf(types);
     }
 
-    /// What an event of a stream is known by. The last one of a revision has the revision; those
-    /// before it have a number besides, so that a client that is cut between them gets the rest.
+    /// The id of an event. The last event of a revision uses the revision alone; earlier events add
+    /// their position, so that a client can resume in the middle of a revision.
     ///
     /// @param revision the revision
-    /// @param events how many events of the revision the client has; all of them when it is
-    ///   negative
+    /// @param events the number of its events that the client has received; negative means all
     record EventId(long revision, int events) {
 
         private static final int ALL = -1;
@@ -142,7 +141,7 @@ final class WatchRoutes {
             return new EventId(revision, ALL);
         }
 
-        /// Of a client that wants everything from a revision on.
+        /// Returns the position just before a revision.
         static EventId before(long revision) {
             return new EventId(revision, 0);
         }
@@ -156,23 +155,23 @@ final class WatchRoutes {
                     return new EventId(revision, events);
                 }
             } catch (NumberFormatException e) {
-                // said below
+                // reported below
             }
             throw new ConcordException.InvalidRequest(
                     "Last-Event-ID is '" + text + "'; it must be the id of an event, such as 12");
         }
 
-        /// The first revision of which the client does not have all.
+        /// Returns the first revision that the client has not fully received.
         long next() {
             return events == ALL ? revision + 1 : revision;
         }
 
-        /// Of the same client, when nothing is to come any more up to a revision.
+        /// Advances the position to a revision up to which all events have been delivered.
         EventId passed(long passed) {
             return passed < next() ? this : of(passed);
         }
 
-        /// How many events of a revision the client has.
+        /// Returns the number of these changes that the client has already received.
         int had(Changes changes) {
             return changes.revision() == revision && events != ALL ? events : 0;
         }

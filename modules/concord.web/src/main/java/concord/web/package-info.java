@@ -1,2 +1,2 @@
-/// What Concord serves over HTTP, one class per group of routes, and the server that they stand in.
+/// The HTTP server and its API, with one class per group of routes.
 package concord.web;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// A command that reads a trail. Where it is, is said as to the member that writes it: by
-/// `concord.yaml`, by the environment, or by the options `--data-dir` and `--audit-dir`.
+/// A command that reads an audit trail. It locates the trail as a member does: from `concord.yaml`,
+/// the environment, or `--data-dir` and `--audit-dir`.
 abstract class AuditCommand implements Callable<Integer> {
 
     private static final String DATA_DIR = "--data-dir";
@@ -32,11 +32,11 @@ abstract class AuditCommand implements Callable<Integer> {
     private final Place place;
     private final CommandSpec spec;
 
-    /// Where commands are run.
+    /// The environment of a command.
     ///
-    /// @param terminal where they write
-    /// @param environment the variables of the process
-    /// @param directory where `concord.yaml` is looked for
+    /// @param terminal the standard streams
+    /// @param environment the environment variables
+    /// @param directory the directory searched for `concord.yaml`
     record Place(Terminal terminal, Map<String, String> environment, Path directory) {}
 
     AuditCommand(Place place, String name, String description) {
@@ -57,7 +57,7 @@ abstract class AuditCommand implements Callable<Integer> {
                 .footer("", "Exit codes: 0 success, 1 failure or broken trail, 2 usage error.");
     }
 
-    /// The command as picocli wants it.
+    /// Returns the picocli specification.
     final CommandSpec spec() {
         return spec;
     }
@@ -66,7 +66,7 @@ abstract class AuditCommand implements Callable<Integer> {
         return place.terminal();
     }
 
-    /// The file of a name, as the shell understands it.
+    /// Resolves a path against the working directory.
     final Path file(String name) {
         return place.directory().resolve(name);
     }
@@ -89,12 +89,12 @@ abstract class AuditCommand implements Callable<Integer> {
                         .build());
     }
 
-    /// What an option was given, null when it was not.
+    /// Returns the value of an option, or null if it is absent.
     final @Nullable String given(String option) {
         return spec.commandLine().getParseResult().matchedOptionValue(option, null);
     }
 
-    /// Whether the answer is for scripts.
+    /// Whether JSON output was requested.
     final boolean isJson() {
         String form = given(OUTPUT);
         if (form != null && !form.equals(JSON) && !form.equals("table")) {
@@ -128,10 +128,10 @@ abstract class AuditCommand implements Callable<Integer> {
         }
     }
 
-    /// Looks at the options, before anything is read.
+    /// Validates the options before the trail is opened.
     abstract void check();
 
-    /// Does it.
+    /// Runs the command.
     ///
     /// @return the exit code
     abstract int run(AuditTrail trail);

@@ -12,11 +12,11 @@ public final class AuditCommands {
 
     private AuditCommands() {}
 
-    /// All of them.
+    /// Returns the `audit` subcommands.
     ///
-    /// @param terminal where they write
-    /// @param environment the variables of the process
-    /// @param directory where `concord.yaml` is looked for
+    /// @param terminal the standard streams
+    /// @param environment the environment variables
+    /// @param directory the directory searched for `concord.yaml`
     public static List<CommandSpec> all(
             Terminal terminal, Map<String, String> environment, Path directory) {
         var place = new AuditCommand.Place(terminal, environment, directory);

@@ -15,7 +15,7 @@ import java.util.Iterator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// `concord audit export`: every line there is, to a file or a pipe.
+/// `concord audit export`: copies the whole trail to a file or standard output.
 final class ExportCommand extends AuditCommand {
 
     private static final String FILE = "--file";
@@ -31,7 +31,7 @@ final class ExportCommand extends AuditCommand {
 
     @Override
     void check() {
-        // a file that cannot be made says so itself
+        // an unusable path is reported when the file is created
     }
 
     @Override
@@ -53,7 +53,8 @@ final class ExportCommand extends AuditCommand {
         }
     }
 
-    /// A copy that is not whole is none: whoever archives it has to know.
+    /// Prints the trail and fails on a write error, so that a truncated copy is not archived
+    /// unnoticed.
     private int print(Stream<String> lines) {
         var out = terminal().out();
         Iterator<String> each = lines.iterator();

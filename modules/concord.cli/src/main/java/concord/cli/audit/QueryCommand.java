@@ -9,7 +9,7 @@ import concord.core.audit.AuditTrail;
 import java.util.Iterator;
 import java.util.stream.Stream;
 
-/// `concord audit query`: who has done what.
+/// `concord audit query`: lists matching audit events.
 final class QueryCommand extends AuditCommand {
 
     private static final long LIMIT = 100;
@@ -118,7 +118,7 @@ final class QueryCommand extends AuditCommand {
         return printable(named) + revision;
     }
 
-    /// Control characters would move the cursor.
+    /// Sanitizes control characters, which could move the cursor.
     private static String printable(String text) {
         return text.replaceAll("\\p{Cntrl}", "?");
     }

@@ -7,7 +7,7 @@ import concord.core.audit.AuditStatistics;
 import concord.core.audit.AuditTrail;
 import java.util.Map;
 
-/// `concord audit stats`: what a trail has.
+/// `concord audit stats`: summarizes a trail.
 final class StatsCommand extends AuditCommand {
 
     StatsCommand(Place place) {

@@ -10,7 +10,7 @@ import concord.core.audit.AuditVerdict;
 import java.util.Arrays;
 import java.util.List;
 
-/// `concord audit verify`: whether the chain holds.
+/// `concord audit verify`: verifies the hash chain.
 final class VerifyCommand extends AuditCommand {
 
     private static final String ANCHOR = "--anchor";

@@ -1,3 +1,3 @@
-/// The commands `concord audit …`: they read the files of an audit trail, whether its member runs
-/// or not.
+/// The `concord audit` commands. They read the trail's files directly, so the member need not be
+/// running.
 package concord.cli.audit;

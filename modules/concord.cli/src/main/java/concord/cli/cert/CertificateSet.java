@@ -26,11 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What a development cluster and its clients need: six PEM files, or five when the authority is
-/// one that was made before, whose key stays where it is.
+/// Certificates and keys for a development cluster and its clients: six PEM files, or five with an
+/// existing CA, whose key is not copied.
 ///
-/// @param until when they end to be valid
-/// @param files their content by name
+/// @param until the expiry time
+/// @param files the contents, by file name
 record CertificateSet(Instant until, Map<String, String> files) {
 
     static final String CA = "ca.pem";
@@ -40,10 +40,10 @@ record CertificateSet(Instant until, Map<String, String> files) {
     static final String CLIENT = "client.pem";
     static final String CLIENT_KEY = "client-key.pem";
 
-    /// So that another machine whose clock is behind takes them at once.
+    /// Certificates are backdated so that a machine with a slow clock accepts them immediately.
     private static final Duration BEFORE = Duration.ofHours(1);
 
-    /// That files would be overwritten.
+    /// Thrown if files would be overwritten.
     static final class ExistsException extends IOException {
 
         private static final long serialVersionUID = 1;
@@ -67,15 +67,15 @@ record CertificateSet(Instant until, Map<String, String> files) {
             return new ExistsException(authority + " belongs to a different CA", false);
         }
 
-        /// Whether `--force` helps.
+        /// Whether `--force` would allow it.
         boolean isReplaceable() {
             return replaceable;
         }
     }
 
-    /// Makes everything.
+    /// Generates a new CA and its certificates.
     ///
-    /// @throws ConcordException.InvalidRequest when a host is none
+    /// @throws ConcordException.InvalidRequest if a host name is invalid
     static CertificateSet make(List<String> hosts, Instant now, Duration life) {
         Instant until = now.plus(life).truncatedTo(ChronoUnit.SECONDS);
         Authority authority = new Authority("Concord development CA", from(now), until);
@@ -84,11 +84,11 @@ record CertificateSet(Instant until, Map<String, String> files) {
         return issued(authority, files, hosts, now, until);
     }
 
-    /// Makes what an authority signs that was made before. Nothing is valid for longer than that.
+    /// Issues certificates from an existing CA. They expire no later than the CA.
     ///
-    /// @param folder where its certificate and key are
-    /// @throws ConcordException.InvalidRequest when a host is none
-    /// @throws ConcordException.OpenFailed when the authority cannot be used
+    /// @param folder the directory with the CA certificate and key
+    /// @throws ConcordException.InvalidRequest if a host name is invalid
+    /// @throws ConcordException.OpenFailed if the CA is unusable
     static CertificateSet makeOf(Path folder, List<String> hosts, Instant now, Duration life) {
         Authority authority =
                 new Authority(
@@ -136,11 +136,11 @@ record CertificateSet(Instant until, Map<String, String> files) {
         files.put(keyName, keyed.keyPem());
     }
 
-    /// Writes the files. A server that uses those before sees each of them whole. The certificate
-    /// of an authority that was made before is left alone where it is there.
+    /// Writes each file atomically, so that a running server never reads a partial one. The
+    /// certificate of a reused CA is not rewritten.
     ///
-    /// @param replace whether files that are there are replaced, but for those of another authority
-    /// @throws ExistsException when they are not, and one is there, or the authority is another
+    /// @param replace whether to overwrite existing files, except those of a different CA
+    /// @throws ExistsException if a file exists and may not be overwritten
     void write(Path folder, boolean replace) throws IOException {
         Map<String, String> missing = new LinkedHashMap<>(files);
         Path authority = folder.resolve(CA);
@@ -178,7 +178,7 @@ record CertificateSet(Instant until, Map<String, String> files) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /// From its first byte on only its owner can read a key, where files have modes.
+    /// Creates key files with owner-only permissions, if the file system supports them.
     private static FileAttribute<?>[] attributes(Path folder, String name) throws IOException {
         boolean hasModes = Files.getFileStore(folder).supportsFileAttributeView("posix");
         if (!hasModes) {

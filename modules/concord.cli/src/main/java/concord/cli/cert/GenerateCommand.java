@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/// `concord cert generate`: makes an authority and certificates of it, for development.
+/// `concord cert generate`: generates a CA and certificates for development.
 public final class GenerateCommand implements Callable<Integer> {
 
     private static final String OUT = "--out";
@@ -41,15 +41,15 @@ public final class GenerateCommand implements Callable<Integer> {
     private final Path directory;
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("generate");
 
-    /// @param terminal where it writes
-    /// @param directory where relative paths start
+    /// @param terminal the standard streams
+    /// @param directory the working directory
     public GenerateCommand(Terminal terminal, Path directory) {
         this.terminal = terminal;
         this.directory = directory;
         describe();
     }
 
-    /// The command as picocli wants it.
+    /// Returns the picocli specification.
     public CommandSpec spec() {
         return spec;
     }
@@ -234,7 +234,7 @@ public final class GenerateCommand implements Callable<Integer> {
         json.writeStringField("client_key", out.resolve(CertificateSet.CLIENT_KEY).toString());
     }
 
-    /// A path as a shell takes it.
+    /// Quotes a path for the shell.
     private static String shell(Path path) {
         String text = path.toString();
         return text.matches("[A-Za-z0-9_./+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// `concord cluster recover`: makes a new cluster of one member from the data of a member whose
-/// cluster has lost its majority for good.
+/// `concord cluster recover`: creates a single-member cluster from a member's data after a
+/// permanent loss of quorum.
 public final class RecoverCommand implements Callable<Integer> {
 
     private static final String LOST = "--lost";
@@ -33,15 +33,15 @@ public final class RecoverCommand implements Callable<Integer> {
     private final SettingOptions options;
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("recover");
 
-    /// @param terminal where it writes
-    /// @param options where its settings come from
+    /// @param terminal the standard streams
+    /// @param options supplies the member's settings
     public RecoverCommand(Terminal terminal, SettingOptions options) {
         this.terminal = terminal;
         this.options = options;
         describe();
     }
 
-    /// The command as picocli wants it.
+    /// Returns the picocli specification.
     public CommandSpec spec() {
         return spec;
     }
@@ -102,7 +102,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    /// What is written here is of this user, and a member of another could not open it.
+    /// Refuses to run as anyone but the data's owner, who could not open the new files otherwise.
     private static void refuseStrangers(Path data) {
         try {
             Optional<String> owner = DataOwner.stranger(data);

@@ -8,7 +8,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `concord completion`: prints a script by which a shell completes commands and options.
+/// `concord completion`: prints a shell completion script.
 public final class CompletionCommand {
 
     private static final String SHELL = "SHELL";
@@ -24,7 +24,7 @@ public final class CompletionCommand {
 
     private CompletionCommand() {}
 
-    /// The command, which describes the program that it is part of.
+    /// Returns the command, which generates the script from its root command.
     public static CommandSpec of(Shell shell) {
         return Command.local(shell, "completion", "Prints a shell completion script.")
                 .parameter(SHELL, "The shell: bash or zsh.")
@@ -42,9 +42,9 @@ public final class CompletionCommand {
                 });
     }
 
-    /// The script of bash for zsh, which takes it by `source` and as a file of `$fpath`. It leaves
-    /// the options of the user's shell as they are, and brings a function where an alias would not
-    /// be seen by functions of such a file.
+    /// Adapts the bash script to zsh, for use with `source` or from `$fpath`. It leaves the user's
+    /// shell options unchanged and replaces an alias, which autoloaded functions would not see,
+    /// with a function.
     private static String zsh(String script) {
         return "#compdef concord\n"
                 + script.replaceFirst("  # Make alias a distinct command[^\n]*\n", "")

@@ -1,2 +1,2 @@
-/// What helps a shell to complete `concord`.
+/// Shell completion for `concord`.
 package concord.cli.completion;

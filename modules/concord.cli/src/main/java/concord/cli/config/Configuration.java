@@ -12,14 +12,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// What a server is configured with, laid on in layers: each one covers those before it, the
-/// defaults lie under all of them.
+/// A server's layered configuration. Each layer overrides the defaults and the earlier layers.
 ///
-/// Every layer is checked as a whole, also where a later one covers it, and all faults are reported
-/// together, each with where it stands.
+/// Every value is validated, even if it is overridden. All errors are reported together, each with
+/// its source.
 public final class Configuration {
 
-    /// Variables that are for other commands, for the launcher, or for the first start.
+    /// Variables that are not settings: for other commands, the launcher or the first start.
     private static final Set<String> OTHER_VARIABLES =
             Set.of(
                     "CONCORD_CONFIG",
@@ -33,8 +32,8 @@ public final class Configuration {
                     "CONCORD_ROOT_TOKEN",
                     "CONCORD_JAVA_OPTS");
 
-    /// What Kubernetes puts into every pod beside a service that is called `concord`, or
-    /// `concord-…`: names that no setting has, and values that no setting has.
+    /// The service link variables that Kubernetes injects for a service named `concord` or
+    /// `concord-…`. They are recognized by names and values that no setting has.
     private static final Pattern SERVICE_LINK =
             Pattern.compile(
                     "CONCORD_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT(_.+)?)|PORT(_\\d+_(TCP|UDP|SCTP)(_.+)?))");
@@ -45,14 +44,14 @@ public final class Configuration {
     private final Settings.Builder settings = Settings.builder();
     private final List<String> faults = new ArrayList<>();
 
-    /// Nothing but the defaults.
+    /// Starts with the defaults.
     ///
-    /// @param known every setting there is
+    /// @param known all settings
     public Configuration(List<Setting<?>> known) {
         this.known = byName(known, Setting::name);
     }
 
-    /// Lays the values of a YAML file on.
+    /// Applies a YAML file.
     public Configuration file(Path file) {
         new YamlFile(file, known.keySet())
                 .read(
@@ -62,7 +61,7 @@ public final class Configuration {
         return this;
     }
 
-    /// Lays the values of the environment's `CONCORD_…` variables on.
+    /// Applies the `CONCORD_…` environment variables.
     public Configuration environment(Map<String, String> environment) {
         Map<String, Setting<?>> byVariable = byName(known.values(), Setting::environmentVariable);
         new TreeMap<>(environment)
@@ -85,8 +84,7 @@ public final class Configuration {
         return this;
     }
 
-    /// Whether a variable is empty where there has to be something, as `${HOST}` leaves it while
-    /// HOST is not set.
+    /// Whether a variable is empty although its setting needs a value, as when `${HOST}` is unset.
     private static boolean isUnset(Setting<?> setting, String text) {
         if (!text.isBlank()) {
             return false;
@@ -105,16 +103,16 @@ public final class Configuration {
                 && !SERVICE_LINK.matcher(variable).matches();
     }
 
-    /// Lays one option of the command line on.
+    /// Applies a command-line option.
     public Configuration option(Setting<?> setting, String text) {
         give(setting.option(), setting.name(), text);
         return this;
     }
 
-    /// Notes the arguments of the command line that nothing knows.
+    /// Records errors for unrecognized arguments.
     ///
-    /// @param arguments them, in order
-    /// @param options every option that there is
+    /// @param arguments the arguments, in order
+    /// @param options all valid options
     public Configuration unknownArguments(List<String> arguments, Set<String> options) {
         boolean mayBeValue = false;
         for (String argument : arguments) {
@@ -129,9 +127,9 @@ public final class Configuration {
         return this;
     }
 
-    /// All layers together.
+    /// Merges the layers.
     ///
-    /// @throws ConcordException.InvalidRequest when there were faults, one a line
+    /// @throws ConcordException.InvalidRequest if there were errors, listed one per line
     public Settings settings() {
         if (!faults.isEmpty()) {
             throw new ConcordException.InvalidRequest(String.join("\n", faults));

@@ -13,33 +13,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which file has the settings: the one that an option names, or `CONCORD_CONFIG`, or
-/// `concord.yaml` in the working directory.
+/// Locates the configuration file: from `--config`, then `CONCORD_CONFIG`, then `concord.yaml` in
+/// the working directory.
 public final class ConfigurationFile {
 
-    /// The option that names it.
+    /// The option that selects the file.
     public static final String OPTION = "--config";
 
-    /// What the option is, for the help of a command.
+    /// The help text of the option.
     public static final String DESCRIPTION =
             "Configuration file. Default: CONCORD_CONFIG, or concord.yaml in the working directory"
                     + " if it exists.";
 
     private static final String VARIABLE = "CONCORD_CONFIG";
 
-    /// What is read without being named, the first that is there.
+    /// The default file names; the first that exists is used.
     private static final List<String> DEFAULTS = List.of("concord.yaml", "concord.yml");
 
-    /// How it is called by mistake, too: `Concord.yaml`, `concord.yaml.txt`.
+    /// Also matches common mistakes, such as `Concord.yaml` and `concord.yaml.txt`.
     private static final Pattern MEANT =
             Pattern.compile("concord\\.ya?ml(\\.txt)?", Pattern.CASE_INSENSITIVE);
 
     private ConfigurationFile() {}
 
-    /// The file to read, or empty when there is none.
+    /// Returns the file to read, if any.
     ///
-    /// @param named what the option was given, null when it was not
-    /// @throws ConcordException.InvalidRequest when the only one has another name
+    /// @param named the value of the option, or null
+    /// @throws ConcordException.InvalidRequest if only a misnamed file exists
     public static Optional<Path> find(
             @Nullable String named, Map<String, String> environment, Path directory) {
         String file = named == null ? environment.getOrDefault(VARIABLE, "") : named;

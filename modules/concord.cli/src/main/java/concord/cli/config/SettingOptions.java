@@ -16,7 +16,7 @@ import picocli.CommandLine.ParseResult;
 /// the configuration file.
 public final class SettingOptions {
 
-    /// Where settings can stand, for the help of a command.
+    /// The help text on configuration sources and their precedence.
     public static final String LAYERS =
             "Every setting can be given in the configuration file ('http: {port: 4000}' or"
                     + " 'http.port: 4000'), in the environment (CONCORD_HTTP_PORT=4000) or as an"
@@ -27,16 +27,16 @@ public final class SettingOptions {
     private final Path directory;
     private final List<Setting<?>> known;
 
-    /// @param environment the variables of the process
-    /// @param directory where `concord.yaml` is looked for
-    /// @param known every setting there is
+    /// @param environment the environment variables
+    /// @param directory the directory searched for `concord.yaml`
+    /// @param known all settings
     public SettingOptions(Map<String, String> environment, Path directory, List<Setting<?>> known) {
         this.environment = Map.copyOf(environment);
         this.directory = directory;
         this.known = List.copyOf(known);
     }
 
-    /// Gives a command the options. What it does not know is reported with the other faults.
+    /// Adds the options to a command. Unknown arguments are reported with the other errors.
     public void addTo(CommandSpec spec) {
         spec.parser().unmatchedArgumentsAllowed(true);
         spec.addOption(
@@ -67,9 +67,9 @@ public final class SettingOptions {
         return text.replace("%", "%%").replace("@|", "@ |").replace("${", "$ {");
     }
 
-    /// The settings that a command was called with.
+    /// Returns the effective settings of an invocation.
     ///
-    /// @throws ConcordException.InvalidRequest when there were faults, one a line
+    /// @throws ConcordException.InvalidRequest if there were errors, listed one per line
     public Settings settings(CommandSpec spec) {
         ParseResult given = spec.commandLine().getParseResult();
         Configuration configuration = new Configuration(known);
@@ -86,9 +86,9 @@ public final class SettingOptions {
                 .settings();
     }
 
-    /// The configuration file that a command was called with, or found.
+    /// Returns the configuration file of an invocation, if any.
     ///
-    /// @throws ConcordException.InvalidRequest when the only one has another name
+    /// @throws ConcordException.InvalidRequest if only a misnamed file exists
     public Optional<Path> file(CommandSpec spec) {
         return file(spec.commandLine().getParseResult());
     }

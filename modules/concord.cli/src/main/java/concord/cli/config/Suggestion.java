@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What somebody meant who wrote a name that does not exist.
+/// Suggests corrections for an unknown name.
 final class Suggestion {
 
-    /// What some call otherwise, whatever is near by its letters.
+    /// Common synonyms, which take precedence over edit distance.
     private static final Map<String, String> KNOWN_AS =
             Map.of(
                     "api.port", "http.port",
@@ -21,7 +21,7 @@ final class Suggestion {
 
     private Suggestion() {}
 
-    /// `did you mean http.port?`, or where to look when nothing is near.
+    /// Returns `did you mean http.port?`, or a pointer to the help if no name is close.
     static String of(String given, Collection<String> names) {
         List<String> near = near(given, names);
         return near.isEmpty()
@@ -29,7 +29,7 @@ final class Suggestion {
                 : near.stream().collect(Collectors.joining(" or ", "did you mean ", "?"));
     }
 
-    /// The names that a slip or two make of `given`; failing that, those that have it as a part.
+    /// Returns the names within a typo or two of `given`, or else those that contain it.
     private static List<String> near(String given, Collection<String> names) {
         @Nullable String known = KNOWN_AS.get(setting(given));
         if (known != null) {
@@ -44,7 +44,7 @@ final class Suggestion {
                 .toList();
     }
 
-    /// The setting that a variable, an option or its own name stands for.
+    /// Normalizes a variable, option or setting name to a setting name.
     private static String setting(String name) {
         return name.replaceFirst("^(CONCORD_|--)", "")
                 .toLowerCase(Locale.ROOT)
@@ -52,7 +52,7 @@ final class Suggestion {
                 .replace('-', '.');
     }
 
-    /// How many letters have to be added, removed, replaced or swapped with their neighbour.
+    /// Returns the edit distance: insertions, deletions, substitutions and adjacent transpositions.
     static int distance(String a, String b) {
         int[][] cost = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

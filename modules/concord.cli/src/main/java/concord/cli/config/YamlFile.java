@@ -26,23 +26,23 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/// A `concord.yaml`: settings by their names, nested (`http: {port: 4000}`) or dotted (`http.port:
-/// 4000`). A list stands for its values joined with commas.
+/// Parses `concord.yaml`. Names may be nested (`http: {port: 4000}`) or dotted (`http.port: 4000`).
+/// Lists are joined with commas.
 ///
-/// Values are taken as they are written and never as YAML understands them, so `5s`, `on` and `007`
-/// mean what they mean in a variable or an option.
+/// Values are read as literal text without YAML typing, so `5s`, `on` and `007` mean the same as in
+/// a variable or an option.
 final class YamlFile {
 
-    /// What web pages have between words, where YAML wants a space.
+    /// Common in text copied from web pages, but not whitespace to YAML.
     private static final char NO_BREAK_SPACE = '\u00a0';
 
-    /// Hears a value.
+    /// Receives each value.
     @FunctionalInterface
     interface Values {
         void given(int line, String name, String text);
     }
 
-    /// Hears what is wrong; the line is 0 where it is the whole file.
+    /// Receives each error. Line 0 refers to the whole file.
     @FunctionalInterface
     interface Faults {
         void found(int line, String fault);
@@ -52,7 +52,7 @@ final class YamlFile {
     private final Set<String> known;
     private final Map<String, Integer> lines = new HashMap<>();
 
-    /// @param known the names of all settings, to tell an empty section from a forgotten value
+    /// @param known all setting names, to distinguish an empty section from a missing value
     YamlFile(Path file, Set<String> known) {
         this.file = file;
         this.known = known;
@@ -134,7 +134,7 @@ final class YamlFile {
         }
     }
 
-    /// What the parser says, and what it most often means.
+    /// Returns the parser's message, with a hint at the most likely cause.
     private static String problem(MarkedYamlEngineException e) {
         String problem = e.getProblem();
         if (problem.startsWith("but ")) {

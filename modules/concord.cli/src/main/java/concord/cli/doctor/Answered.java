@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What a server said when it was asked.
+/// The result of probing a server.
 ///
-/// @param endpoint where it is
-/// @param ahead how far its clock is ahead of the one here
-/// @param error how far that may be wrong
-/// @param status what its member knows of itself, none when it does not tell us
-/// @param refusal why it does not
+/// @param endpoint the server's URL
+/// @param ahead the offset of its clock from the local one
+/// @param error the uncertainty of that offset
+/// @param status the member's status; empty if the request was refused
+/// @param refusal the reason for the refusal
 record Answered(
         String endpoint,
         Duration ahead,
@@ -18,7 +18,7 @@ record Answered(
         Optional<JsonNode> status,
         String refusal) {
 
-    /// The name of the member, or where it is.
+    /// Returns the node id, or the endpoint if the id is unknown.
     String name() {
         return status.map(it -> it.path("node").asText()).orElse(endpoint);
     }

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The certificates that the member shows.
+/// Checks the member's certificates.
 ///
-/// @param now when it is
+/// @param now the current time
 record CertificateCheck(Instant now) {
 
     private static final Duration SOON = Duration.ofDays(30);
 
-    /// Those of the HTTP server; nothing when it speaks no TLS.
+    /// Checks the HTTP server's certificate; returns empty without TLS.
     ///
-    /// @param host under which it is reached, if that is known
+    /// @param host the name that clients connect to, if known
     Optional<Finding> ofServer(
             Optional<TlsFile> certificate,
             Optional<TlsFile> key,
@@ -33,9 +33,9 @@ record CertificateCheck(Instant now) {
                                         host)));
     }
 
-    /// Those that members show each other; nothing when they speak no TLS.
+    /// Checks the Raft certificate; returns empty without TLS.
     ///
-    /// @param host under which the others reach this one, if that is known
+    /// @param host the name that other members connect to, if known
     Optional<Finding> ofMember(
             Optional<TlsFile> certificate,
             Optional<TlsFile> key,
@@ -52,7 +52,7 @@ record CertificateCheck(Instant now) {
                                         host)));
     }
 
-    /// That some of the settings are there and others are not.
+    /// Reports a failure if only some of the settings are set.
     private static Optional<Finding> together(List<String> names, List<Optional<TlsFile>> files) {
         long set = files.stream().filter(Optional::isPresent).count();
         if (set == 0 || set == files.size()) {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// What the servers that answered say of themselves and of each other.
+/// Checks the cluster's health from the status of its reachable servers.
 ///
-/// @param answered what they said
+/// @param answered the probe results
 record ClusterCheck(List<Answered> answered) {
 
     private static final Duration CLOCKS_APART = Duration.ofMillis(500);
@@ -79,7 +79,7 @@ record ClusterCheck(List<Answered> answered) {
         };
     }
 
-    /// The members as the leader tells of them, or as one that asked it does.
+    /// Returns the leader's member list, obtained directly or through a follower.
     private static Optional<JsonNode> members(List<JsonNode> statuses) {
         return statuses.stream()
                 .filter(it -> it.path("members").isArray())
@@ -164,7 +164,7 @@ record ClusterCheck(List<Answered> answered) {
                         "finish the upgrade, one member at a time");
     }
 
-    /// Between the members, where there are several; with the clock here, where there is one.
+    /// Checks clock skew between members, or against the local clock if there is only one.
     private Finding clocks() {
         Answered first = answered.stream().min(Comparator.comparing(Answered::ahead)).orElseThrow();
         Answered last = answered.stream().max(Comparator.comparing(Answered::ahead)).orElseThrow();

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
-/// How the member is configured, also by settings of parts that this program does not know: it is
-/// linked with them, and asks for them by their names.
+/// The member's configuration. Settings of optional modules are looked up by name, because the
+/// command line does not depend on those modules.
 ///
-/// @param settings what is set
-/// @param known every setting that there is
-/// @param file makes of a path what the command understands it as
+/// @param settings the effective settings
+/// @param known all settings
+/// @param file resolves paths against the working directory
 record Configured(Settings settings, List<Setting<?>> known, UnaryOperator<Path> file) {
 
-    /// The value of a setting, none when nothing linked has it.
+    /// Returns the value of a setting, or empty if no linked module defines it.
     <T> Optional<T> get(String name, Class<T> type) {
         return known.stream()
                 .filter(setting -> setting.name().equals(name))
@@ -25,7 +25,7 @@ record Configured(Settings settings, List<Setting<?>> known, UnaryOperator<Path>
                 .map(setting -> type.cast(settings.get(setting)));
     }
 
-    /// A whole number; none where a word stands for it, such as `metrics.port: http`.
+    /// Returns an integer setting, or empty for a keyword such as `metrics.port: http`.
     Optional<Integer> number(String name) {
         return get(name, Object.class)
                 .flatMap(value ->
@@ -49,7 +49,7 @@ record Configured(Settings settings, List<Setting<?>> known, UnaryOperator<Path>
         return get(name, Long.class).orElse(0L);
     }
 
-    /// A file that is set.
+    /// Returns a file setting, if set.
     Optional<TlsFile> file(String name) {
         return get(name, Path.class)
                 .filter(path -> !path.toString().isEmpty())
@@ -60,7 +60,7 @@ record Configured(Settings settings, List<Setting<?>> known, UnaryOperator<Path>
         return file.apply(settings.get(Settings.DATA_DIR)).toAbsolutePath().normalize();
     }
 
-    /// Whether the member has others, and a port for them.
+    /// Whether the member has peers, and therefore a Raft port.
     boolean isAmongOthers() {
         return !text("cluster.members").isEmpty()
                 || get("cluster.discovery", Object.class)

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The data directory: whether the member can use it, whether one does, and how much room there is.
+/// Checks the data directory: access, lock and free space.
 ///
-/// @param data where it is
-/// @param lock who has it
-/// @param names what the member and its cluster are called, by the settings that say so
-/// @param reserveBytes below what free room writes are refused
-/// @param logBytes how much log is kept until the next snapshot
+/// @param data the directory
+/// @param lock the state of its lock
+/// @param names the configured node id and cluster name, by setting
+/// @param reserveBytes the free space below which writes are rejected
+/// @param logBytes the log size that triggers a snapshot
 record DataCheck(
         Path data, DataLock lock, Map<String, String> names, long reserveBytes, long logBytes) {
 
@@ -31,7 +31,7 @@ record DataCheck(
         return findings;
     }
 
-    /// The directory, or that in which it will be made.
+    /// Returns the directory, or its nearest existing ancestor.
     Path existing() {
         Path path = data;
         while (!Files.exists(path) && path.getParent() != null) {
@@ -87,7 +87,7 @@ record DataCheck(
                 : Finding.ok(CHECK, data + " is writable");
     }
 
-    /// That the directory is another member's, which the start refuses.
+    /// Reports a directory that belongs to another member, which would prevent startup.
     private Optional<Finding> ofOther() throws IOException {
         Path format = data.resolve("format");
         if (!Files.isReadable(format)) {

@@ -10,17 +10,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
 
-/// Whether a member has a data directory now.
+/// The lock that a running member holds on its data directory.
 ///
-/// @param state what is known of it
-/// @param holder the process that has it, where that is known
+/// @param state the state of the lock
+/// @param holder the id of the holding process, if known
 record DataLock(State state, OptionalLong holder) {
 
-    /// What is known of it.
+    /// The observed state of the lock.
     enum State {
         FREE,
         HELD,
-        /// It cannot be looked at.
+        /// The lock file is not accessible.
         HIDDEN
     }
 
@@ -37,7 +37,7 @@ record DataLock(State state, OptionalLong holder) {
         }
     }
 
-    /// A shared lock, given back at once, is had only where no member has its own.
+    /// Briefly takes a shared lock, which succeeds only if no member holds the exclusive one.
     private static boolean isFree(FileChannel channel) throws IOException {
         try (FileLock shared = channel.tryLock(0, Long.MAX_VALUE, true)) {
             return shared != null;
@@ -57,7 +57,7 @@ record DataLock(State state, OptionalLong holder) {
         return state == State.HELD;
     }
 
-    /// The member that has it, for people.
+    /// Describes the holder, for messages.
     String member() {
         return "the running member"
                 + (holder.isPresent() ? " (process " + holder.getAsLong() + ")" : "");

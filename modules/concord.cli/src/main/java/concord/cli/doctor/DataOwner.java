@@ -9,26 +9,26 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Whose a member's data are. Files that another user makes among them may be closed to the member.
+/// Checks the ownership of a member's data. Files created by another user may be inaccessible to
+/// the member.
 public final class DataOwner {
 
     private DataOwner() {}
 
-    /// The owner of the data when it is another user than that of this process. Empty where there
-    /// are no data, and where the system does not tell who this process is.
+    /// Returns the data's owner if it differs from the current user. Returns empty if there is no
+    /// data or the current user is unknown.
     public static Optional<String> stranger(Path data) throws IOException {
         Path self = Path.of("/proc/self");
         return Files.exists(self) ? stranger(data, Files.getOwner(self)) : Optional.empty();
     }
 
-    /// Data that this process cannot use.
+    /// Data that this process cannot access.
     ///
-    /// @param fault which file is whose
-    /// @param advice what to do about it
+    /// @param fault names the file and its owner
+    /// @param advice the suggested fix
     public record Closed(String fault, String advice) {}
 
-    /// Whether files of a member are closed to this process: a single start as another user leaves
-    /// such files.
+    /// Finds files that this process cannot access. One start as another user leaves such files.
     public static Optional<Closed> closed(Path data) throws IOException {
         return closed(data, Files::isWritable);
     }
@@ -56,8 +56,8 @@ public final class DataOwner {
                         + " chown -R %s %s".formatted(user, data));
     }
 
-    /// The owner of the data when it is not this one. A member's file tells it better than the
-    /// directory, which may be a volume that somebody else has made.
+    /// Returns the data's owner if it is not `self`. A member's file is better evidence than the
+    /// directory, which may be a volume created by another user.
     static Optional<String> stranger(Path data, UserPrincipal self) throws IOException {
         Path format = data.resolve("format");
         Path told = Files.exists(format) ? format : data;

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 
-/// How fast the disk makes an append durable, which is what a write waits for.
+/// Measures fsync latency, which every write waits for.
 final class DiskCheck {
 
     private static final String CHECK = "disk speed";
@@ -22,7 +22,7 @@ final class DiskCheck {
 
     private DiskCheck() {}
 
-    /// Appends to a file of its own in a directory, which is gone afterwards.
+    /// Measures appends to a temporary file in the directory.
     static Finding in(Path directory) {
         try {
             return of(measure(directory));
@@ -56,7 +56,7 @@ final class DiskCheck {
         return Arrays.copyOf(millis, done);
     }
 
-    /// What the times of appends mean.
+    /// Evaluates the measured latencies.
     static Finding of(double... millis) {
         double[] sorted = millis.clone();
         Arrays.sort(sorted);

@@ -14,14 +14,14 @@ import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `concord doctor`: what keeps a member from running well, and what to do about it.
+/// `concord doctor`: checks a member for problems and suggests fixes.
 public final class DoctorCommand {
 
     private DoctorCommand() {}
 
-    /// The command.
+    /// Returns the command.
     ///
-    /// @param known every setting there is
+    /// @param known all settings
     public static CommandSpec spec(Shell shell, SettingOptions options, List<Setting<?>> known) {
         return Command.ofServer(shell, "doctor", "Checks a member for problems and suggests fixes.")
                 .note(

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// All checks, in the order in which they are told.
+/// Runs all checks in report order.
 final class Examination {
 
     private static final int LOCAL_PORT_DEFAULT = 4000;
@@ -106,7 +106,7 @@ final class Examination {
                 .ifPresent(findings::add);
     }
 
-    /// Where the other members reach this one.
+    /// Returns the host that other members connect to.
     private Optional<String> raftHost() {
         String own = member.text("node.id") + "@";
         String address =
@@ -162,7 +162,7 @@ final class Examination {
                         "start it with 'concord start', or pass its address with --endpoint");
     }
 
-    /// The server of this configuration, as it is reached from here.
+    /// Returns the local URL of the configured server.
     private String local(int port) {
         String host = member.text("http.host");
         String reached = isEverywhere(host) ? "127.0.0.1" : host;

@@ -2,21 +2,21 @@ package concord.cli.doctor;
 
 import java.util.Locale;
 
-/// What a check has found.
+/// The result of a check.
 ///
-/// @param state how bad it is
-/// @param check what was looked at: a setting, or a word or two
-/// @param found what is there
-/// @param advice what to do about it, empty when nothing is to be done
+/// @param state the severity
+/// @param check the subject: a setting or a short label
+/// @param found the observation
+/// @param advice the suggested fix; empty if none is needed
 record Finding(State state, String check, String found, String advice) {
 
-    /// How bad it is.
+    /// The severity of a finding.
     enum State {
-        /// It is as it should be.
+        /// No problem.
         OK,
-        /// It works, and may not for long or not well.
+        /// The member works, but is degraded or at risk.
         WARNING,
-        /// A member does not start, or does not serve.
+        /// The member cannot start or serve requests.
         FAILED;
 
         @Override

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The process that listens on a port, as Linux tells it.
+/// The process that listens on a port, according to Linux's `/proc`.
 ///
-/// @param pid its id
-/// @param name what it runs
+/// @param pid the process id
+/// @param name the command name
 record Holder(long pid, String name) {
 
     private static final Path PROC = Path.of("/proc");
@@ -22,7 +22,7 @@ record Holder(long pid, String name) {
     private static final int STATE = 3;
     private static final int INODE = 9;
 
-    /// Who listens on a port; nobody that can be seen where it is another user's.
+    /// Finds the process that listens on a port. Other users' processes are not visible.
     static Optional<Holder> of(int port) {
         Set<String> sockets = new HashSet<>();
         for (String table : List.of("tcp", "tcp6")) {
@@ -41,7 +41,7 @@ record Holder(long pid, String name) {
                 }
             }
         } catch (IOException e) {
-            // There is no /proc, or not all of it.
+            // /proc is missing or restricted.
         }
         return Optional.empty();
     }
@@ -72,7 +72,7 @@ record Holder(long pid, String name) {
                 }
             }
         } catch (IOException e) {
-            // It has ended, or is another user's.
+            // The process has exited or belongs to another user.
         }
         return false;
     }

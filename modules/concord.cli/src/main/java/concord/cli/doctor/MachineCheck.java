@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The program, and what the machine lets it have.
+/// Reports the version and checks the machine's resource limits.
 ///
-/// @param connections how many connections the member takes at a time
+/// @param connections the member's connection limit
 record MachineCheck(long connections) {
 
     private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d+)");
@@ -24,7 +24,7 @@ record MachineCheck(long connections) {
 
     private static final long ENTRY_BYTES = 290;
 
-    /// For the log, snapshots, other members, and the program itself.
+    /// File descriptors for the log, snapshots, peers and the runtime.
     private static final long OTHER_FILES = 500;
 
     List<Finding> findings() {
@@ -39,7 +39,7 @@ record MachineCheck(long connections) {
         return findings;
     }
 
-    /// What the machine has, or the container lets the process have.
+    /// Returns the physical memory or the container's limit.
     private static OptionalLong memory() {
         OptionalLong machine = number(Path.of("/proc/meminfo"), MEMORY);
         OptionalLong container =

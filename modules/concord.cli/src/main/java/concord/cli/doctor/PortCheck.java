@@ -7,20 +7,21 @@ import java.net.ServerSocket;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Whether the member can listen on a port, or does already.
+/// Checks that the member can listen on a port, or already does.
 ///
-/// @param lock who has the data directory
-/// @param setting which port: `http.port`
-/// @param host the address to listen on
-/// @param port its number; 0 is any free one
-/// @param isRequired whether no member starts without it
+/// @param lock the lock of the data directory
+/// @param setting the name of the setting, such as `http.port`
+/// @param host the listen address
+/// @param port the port; 0 for any free port
+/// @param isRequired whether the member needs the port to start
 record PortCheck(DataLock lock, String setting, String host, int port, boolean isRequired) {
 
     private static final int FIRST_FREE_TO_ALL = 1024;
 
-    /// What is found.
+    /// Runs the check.
     ///
-    /// @param member whether a member answers there; asked when somebody unknown has the port
+    /// @param member tests whether a member responds on the port; called if an unknown process
+    ///     holds it
     Finding finding(BooleanSupplier member) {
         if (port == 0) {
             return Finding.ok(setting, "any free port");

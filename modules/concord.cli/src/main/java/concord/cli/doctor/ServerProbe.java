@@ -16,11 +16,11 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Asks servers over HTTP how they are.
+/// Fetches the status of servers over HTTP.
 ///
-/// @param token who asks
-/// @param tls for `https://`
-/// @param limit how long an answer may take
+/// @param token the access token
+/// @param tls the context for `https://` endpoints
+/// @param limit the request timeout
 record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration limit) {
 
     private static final String BASE = "/api/v1";
@@ -41,7 +41,7 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
 
     private record Clock(Duration ahead, Duration error) {}
 
-    /// Whether it is a server of Concord that answers.
+    /// Whether a Concord server responds at the endpoint.
     boolean isMember(String endpoint) {
         try {
             return get(endpoint, "/health").data().path("service").asText().equals("concord-api");
@@ -50,9 +50,9 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
         }
     }
 
-    /// Asks one.
+    /// Probes a server.
     ///
-    /// @throws IOException when it does not answer as a server of Concord does
+    /// @throws IOException if it is unreachable or not a Concord server
     Answered ask(String endpoint) throws IOException {
         Clock clock = clock(endpoint);
         Reply status = get(endpoint, "/status");
@@ -64,7 +64,7 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
                 status.code() == OK ? "" : status.error());
     }
 
-    /// The clock of the answer that came soonest, as it was in the middle of its way.
+    /// Estimates the clock offset at the midpoint of the fastest round trip.
     private Clock clock(String endpoint) throws IOException {
         @Nullable Clock best = null;
         for (int i = 0; i < TIMES; i++) {

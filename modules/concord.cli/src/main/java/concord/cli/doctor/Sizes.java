@@ -2,7 +2,7 @@ package concord.cli.doctor;
 
 import java.util.Locale;
 
-/// Numbers of bytes for people.
+/// Formats byte counts in human-readable units.
 final class Sizes {
 
     private static final String[] UNITS = {"KiB", "MiB", "GiB", "TiB"};

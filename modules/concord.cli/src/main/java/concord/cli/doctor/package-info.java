@@ -1,2 +1,2 @@
-/// What keeps a member from running well, and what to do about it.
+/// The checks of `concord doctor`.
 package concord.cli.doctor;

@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
-/// Handler that writes an object of JSON for an event, on one line, with the member and its term.
-/// What is told within a request has its id, and the trace that it is part of.
+/// Writes each log record as one line of JSON, with the node id and Raft term. Records logged
+/// during a request also have its request id and trace.
 final class JsonLines extends LineHandler {
 
     private final String node;
@@ -18,7 +18,7 @@ final class JsonLines extends LineHandler {
         this.node = node;
     }
 
-    /// The member is in that term.
+    /// Sets the current Raft term.
     void term(long current) {
         term = current;
     }

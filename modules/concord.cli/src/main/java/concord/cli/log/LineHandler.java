@@ -10,7 +10,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
-/// Handler that writes one text for an event, at once and whole. No text has the secret of a token.
+/// Writes each log record immediately and atomically, with token secrets redacted.
 abstract class LineHandler extends Handler {
 
     private final PrintStream target;
@@ -21,15 +21,15 @@ abstract class LineHandler extends Handler {
         setLevel(Level.ALL);
     }
 
-    /// What is written for an event, without the end of the line.
+    /// Formats a record, without a line terminator.
     abstract String line(LogRecord event);
 
-    /// The message with its parameters.
+    /// Formats the message with its parameters.
     final String message(LogRecord event) {
         return messages.formatMessage(event);
     }
 
-    /// The stack trace of what was thrown, without the end of its last line.
+    /// Formats a stack trace, without a final line terminator.
     static String stackTrace(Throwable thrown) {
         StringWriter trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));

@@ -7,10 +7,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
-/// Handler that writes a line for an event: `2026-01-31T12:00:00.000Z WARN org.example: What
-/// happened.`
+/// Writes each log record as text: `2026-01-31T12:00:00.000Z WARN org.example: Message.`
 ///
-/// Concord's own lines don't name their logger. A stack trace follows on lines of its own.
+/// Concord's own records omit the logger name. A stack trace follows on separate lines.
 final class Lines extends LineHandler {
 
     private static final DateTimeFormatter TIME =

@@ -6,27 +6,28 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// The log of this process: everything that speaks through `System.Logger`, SLF4J or
-/// `java.util.logging`, a line an event.
+/// The process log. Collects `System.Logger`, SLF4J and `java.util.logging` output, one line per
+/// record.
 public final class Log implements AutoCloseable {
 
     private final Logger libraries = Logger.getLogger("");
     private final Logger own = Logger.getLogger(LogProvider.OWN_LOGGER);
 
-    /// Has a stack trace for a start that is refused, and the reason is told without it.
+    /// Logs a stack trace for a refused start, whose cause is already reported without one.
     private final Logger starts = Logger.getLogger("org.apache.ratis.util.LifeCycle");
 
     private Log() {}
 
-    /// Makes the log outlive the shutdown. Has to come before anything logs.
+    /// Keeps logging alive during JVM shutdown. Must be called before anything logs.
     public static void keepUntilTheEnd() {
         System.setProperty("java.util.logging.manager", SteadyLogManager.class.getName());
     }
 
-    /// Opens the log. Hold the answer for as long as it is needed: nothing else holds the loggers.
+    /// Configures logging. Keep the result reachable: it holds the only strong references to the
+    /// loggers.
     ///
-    /// @param settings which member's it is, how much it tells, and how
-    /// @param target where
+    /// @param settings supplies the node id, log level and format
+    /// @param target the output stream
     public static Log open(Settings settings, PrintStream target) {
         Log log = new Log();
         for (Handler handler : log.libraries.getHandlers()) {
@@ -44,7 +45,7 @@ public final class Log implements AutoCloseable {
         return log;
     }
 
-    /// The member is in another term: lines that name it name that one from now on.
+    /// Sets the Raft term for subsequent records.
     static void term(long term) {
         for (Handler handler : Logger.getLogger("").getHandlers()) {
             if (handler instanceof JsonLines lines) {
@@ -53,7 +54,7 @@ public final class Log implements AutoCloseable {
         }
     }
 
-    /// Writes out what is left. The log stays as it is, for what the shutdown still tells.
+    /// Flushes the log. It stays configured for messages during shutdown.
     @Override
     public void close() {
         for (Handler handler : libraries.getHandlers()) {

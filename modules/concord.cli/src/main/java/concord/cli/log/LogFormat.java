@@ -1,9 +1,9 @@
 package concord.cli.log;
 
-/// How a line of the log looks.
+/// The values of `log.format`.
 public enum LogFormat {
-    /// For people.
+    /// Plain text.
     TEXT,
-    /// An object of JSON a line, for machines.
+    /// One JSON object per line.
     JSON
 }

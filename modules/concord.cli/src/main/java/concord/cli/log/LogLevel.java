@@ -2,20 +2,20 @@ package concord.cli.log;
 
 import java.util.logging.Level;
 
-/// How much the log tells.
+/// The values of `log.level`. Each level includes those before it.
 public enum LogLevel {
-    /// What failed.
+    /// Failures.
     ERROR,
-    /// And what needs somebody's eye.
+    /// Conditions that need attention.
     WARNING,
-    /// And what a member goes through in its life.
+    /// Lifecycle events of the member.
     INFO,
-    /// And how.
+    /// Diagnostic detail.
     DEBUG,
-    /// All there is.
+    /// Everything.
     TRACE;
 
-    /// Of Concord itself.
+    /// Returns the level for Concord's loggers.
     Level own() {
         return switch (this) {
             case ERROR -> Level.SEVERE;
@@ -26,7 +26,7 @@ public enum LogLevel {
         };
     }
 
-    /// Of the libraries inside, which tell at each level what only their makers want to know.
+    /// Returns the level for bundled libraries, which are too verbose at the same level.
     Level libraries() {
         return switch (this) {
             case ERROR, WARNING -> Level.SEVERE;

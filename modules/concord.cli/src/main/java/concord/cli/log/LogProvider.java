@@ -7,28 +7,28 @@ import concord.core.spi.Observer;
 import concord.core.spi.ObserverProvider;
 import java.util.List;
 
-/// Brings the settings `log.level` and `log.format`.
+/// Provides the settings `log.level` and `log.format`.
 ///
-/// Core tells the log what happens to a member; the observer made here only tells it the term.
+/// Core logs member events itself; this observer only passes the Raft term to the log.
 public final class LogProvider implements ObserverProvider {
 
     static final String OWN_LOGGER = "concord";
 
-    /// `log.level`: how much is told.
+    /// `log.level`: the verbosity.
     public static final Setting<LogLevel> LEVEL =
             Setting.choice(
                     "log.level",
                     LogLevel.INFO,
                     "Log level. Bundled libraries are one level less verbose.");
 
-    /// `log.format`: how lines look.
+    /// `log.format`: text or JSON.
     public static final Setting<LogFormat> FORMAT =
             Setting.choice(
                     "log.format",
                     LogFormat.TEXT,
                     "Log format: plain text, or one JSON object per line.");
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public LogProvider() {}
 
     @Override

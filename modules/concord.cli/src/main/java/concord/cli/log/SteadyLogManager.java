@@ -2,13 +2,13 @@ package concord.cli.log;
 
 import java.util.logging.LogManager;
 
-/// Log manager that nothing resets: neither `logging.properties` nor the end of the JVM.
+/// A log manager that ignores resets, whether from `logging.properties` or JVM shutdown.
 ///
-/// The JVM takes all handlers away when it begins to shut down, at the same time as the server
-/// closes the store, and whatever closing has to tell would be lost.
+/// The default manager removes all handlers at shutdown, while the server is still closing the
+/// store, so those messages would be lost.
 public final class SteadyLogManager extends LogManager {
 
-    /// Made by `java.util.logging` itself.
+    /// Called by `java.util.logging`.
     public SteadyLogManager() {}
 
     @Override

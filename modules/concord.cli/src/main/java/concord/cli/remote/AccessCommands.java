@@ -33,12 +33,12 @@ public final class AccessCommands {
 
     private AccessCommands() {}
 
-    /// Those about tokens.
+    /// Returns the `token` subcommands.
     public static List<CommandSpec> ofTokens(Shell shell) {
         return List.of(createToken(shell), listTokens(shell), revokeToken(shell));
     }
 
-    /// Those about roles.
+    /// Returns the `role` subcommands.
     public static List<CommandSpec> ofRoles(Shell shell) {
         return List.of(listRoles(shell), showRole(shell), putRole(shell), deleteRole(shell));
     }

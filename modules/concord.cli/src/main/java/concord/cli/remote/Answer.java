@@ -10,22 +10,22 @@ import java.io.StringWriter;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/// What a command answers, in the form that is wanted: for people, or as JSON.
+/// Prints a command's result in the requested format: text or JSON.
 public final class Answer {
 
     /// Writes the fields of an object.
     @FunctionalInterface
     public interface Fields {
 
-        /// Writes them.
+        /// Writes the fields.
         void to(JsonGenerator json) throws IOException;
     }
 
-    /// Writes the fields of one object of many.
+    /// Writes the fields of an array element.
     @FunctionalInterface
     public interface FieldsOf<T> {
 
-        /// Writes them.
+        /// Writes the fields of an item.
         void to(JsonGenerator json, T item) throws IOException;
     }
 
@@ -40,7 +40,7 @@ public final class Answer {
         this.json = json;
     }
 
-    /// The option that says in which form.
+    /// Creates the `--output` option.
     public static OptionSpec option() {
         return OptionSpec.builder(OUTPUT, "-o")
                 .type(String.class)
@@ -49,9 +49,9 @@ public final class Answer {
                 .build();
     }
 
-    /// An answer in the form that was asked for.
+    /// Selects the format from the parsed arguments.
     ///
-    /// @throws UsageException when there is no such form
+    /// @throws UsageException if the format is unknown
     public static Answer of(Terminal terminal, ParseResult given) {
         String form = given.matchedOptionValue(OUTPUT, "table");
         return switch (form) {
@@ -63,19 +63,19 @@ public final class Answer {
         };
     }
 
-    /// Whether JSON is wanted.
+    /// Whether JSON output was requested.
     public boolean isJson() {
         return json;
     }
 
-    /// Answers a text to people, and an object to programs.
+    /// Prints either the text or the JSON object.
     ///
-    /// @throws OutputGoneException when nobody reads it any more
+    /// @throws OutputGoneException if the pipe is closed
     public void tell(String text, Fields fields) throws IOException {
         line(json ? object(fields) : text);
     }
 
-    /// Answers a table to people, and an object to programs.
+    /// Prints either the table or the JSON object.
     public void tell(Table table, Fields fields) throws IOException {
         if (json) {
             line(object(fields));
@@ -84,18 +84,18 @@ public final class Answer {
         }
     }
 
-    /// Answers a line.
+    /// Prints a line.
     ///
-    /// @throws OutputGoneException when nobody reads it any more
-    /// @throws IOException when it cannot be written
+    /// @throws OutputGoneException if the pipe is closed
+    /// @throws IOException if the write fails
     public void line(String text) throws IOException {
         terminal.out().println(text);
         check();
     }
 
-    /// Answers bytes as they are.
+    /// Prints raw bytes.
     ///
-    /// @throws OutputGoneException when nobody reads them any more
+    /// @throws OutputGoneException if the pipe is closed
     public void bytes(byte[] bytes) throws IOException {
         terminal.out().write(bytes, 0, bytes.length);
         check();
@@ -121,7 +121,7 @@ public final class Answer {
         json.writeEndArray();
     }
 
-    /// An object of JSON, on one line.
+    /// Formats a JSON object on one line.
     static String object(Fields fields) throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = JSON.createGenerator(text)) {

@@ -33,7 +33,7 @@ public final class BackupCommands {
 
     private BackupCommands() {}
 
-    /// All of them.
+    /// Returns the `backup` subcommands.
     public static List<CommandSpec> all(Shell shell) {
         return List.of(create(shell), list(shell), verify(shell), restore(shell), cleanup(shell));
     }
@@ -142,7 +142,7 @@ public final class BackupCommands {
         return ExitCode.OK;
     }
 
-    /// The arguments are right where there is a file, which is then what is wrong.
+    /// Reports an invalid backup. If the file exists, this is a failure rather than a usage error.
     private static int refused(Call call, ConcordException.InvalidRequest e) throws IOException {
         String name = call.parameter(BACKUP);
         if (Files.isRegularFile(call.shell().file(name))
@@ -275,7 +275,7 @@ public final class BackupCommands {
         json.writeEndArray();
     }
 
-    /// Backups of the server, which show on a screen how far they are.
+    /// Returns the backup API, with progress shown on a terminal.
     private static Backups backups(Call call) throws IOException {
         return new ShownBackups(call.client().backups(), call.shell().terminal());
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `bench`: how fast a server is for many callers, and how long they wait.
+/// `bench`: measures a server's throughput and latency under concurrent load.
 final class BenchCommand {
 
     private static final String CLIENTS = "--clients";
@@ -72,7 +72,7 @@ final class BenchCommand {
         }
     }
 
-    /// Lets the load end and its keys be removed before the process ends.
+    /// Stops the load and waits for its keys to be deleted before the process exits.
     private static void finish(BenchLoad load, CountDownLatch done) {
         load.stop();
         try {
@@ -86,7 +86,7 @@ final class BenchCommand {
         try {
             Runtime.getRuntime().removeShutdownHook(atCtrlC);
         } catch (IllegalStateException e) {
-            // The process is ending, which is what it is for.
+            // Shutdown has begun, so the hook is needed.
         }
     }
 

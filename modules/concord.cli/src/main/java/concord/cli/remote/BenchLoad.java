@@ -15,23 +15,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Puts and gets by many callers at a time, under a prefix that nobody else has.
+/// Generates concurrent puts and gets under a unique key prefix.
 final class BenchLoad {
 
     private static final long LOOK_MILLIS = 100;
     private static final long PAUSE_AFTER_ERROR_MILLIS = 10;
     private static final Duration REMOVAL = Duration.ofMinutes(1);
 
-    /// What is asked for.
+    /// The workload.
     ///
-    /// @param clients how many callers
-    /// @param time for how long
-    /// @param size how many bytes a value has
-    /// @param readPercent how many of a hundred calls are gets
-    /// @param keys how many keys there are
+    /// @param clients the number of concurrent callers
+    /// @param time the duration
+    /// @param size the value size in bytes
+    /// @param readPercent the percentage of calls that are gets
+    /// @param keys the number of keys
     record Plan(int clients, Duration time, int size, int readPercent, int keys) {}
 
-    /// What one caller does again and again.
+    /// One iteration of a caller's loop.
     private interface Step {
 
         /// @return whether there is more to do
@@ -58,7 +58,7 @@ final class BenchLoad {
         this.value = Value.raw(bytes);
     }
 
-    /// Ends what is under way soon.
+    /// Signals the callers to stop.
     void stop() {
         stopped = true;
     }
@@ -75,15 +75,15 @@ final class BenchLoad {
         return writes;
     }
 
-    /// What the first call that failed was told.
+    /// Returns the message of the first failure.
     Optional<String> firstError() {
         return Optional.ofNullable(firstError.get());
     }
 
-    /// Puts every key once, so that reads find them, and all is warm.
+    /// Writes every key once, to warm up and so that reads find their keys.
     ///
-    /// @param progress is told how many there are
-    /// @throws ConcordException when one of them fails
+    /// @param progress receives the number of keys written
+    /// @throws ConcordException if a write fails
     void fill(LongConsumer progress) throws InterruptedException {
         AtomicInteger next = new AtomicInteger();
         callers(
@@ -97,10 +97,10 @@ final class BenchLoad {
                 () -> progress.accept(next.get()));
     }
 
-    /// Calls until the time is over.
+    /// Runs the load for the planned duration.
     ///
-    /// @param progress is told how many milliseconds have passed
-    /// @return how many nanoseconds it took
+    /// @param progress receives the elapsed milliseconds
+    /// @return the elapsed nanoseconds
     long run(LongConsumer progress) throws InterruptedException {
         long start = System.nanoTime();
         callers(
@@ -140,7 +140,7 @@ final class BenchLoad {
                     .start(() -> {
                         try {
                             while (!stopped && broken.get() == null && step.run()) {
-                                // until there is no more
+                                // the step does all the work
                             }
                         } catch (RuntimeException e) {
                             broken.compareAndSet(null, e);
@@ -160,7 +160,7 @@ final class BenchLoad {
         }
     }
 
-    /// Removes what was put.
+    /// Deletes the benchmark keys.
     void remove() {
         store.timeout(REMOVAL).deleteWhere(Query.withPrefix(prefix));
     }

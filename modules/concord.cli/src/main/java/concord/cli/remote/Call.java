@@ -20,10 +20,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/// A command that is being carried out: what it was given, whom it asks, and where it answers.
+/// An invocation of a command: its arguments, client and output.
 public final class Call implements AutoCloseable {
 
-    /// The option of reads.
+    /// The read consistency option.
     static final String CONSISTENCY = "--consistency";
 
     private final Shell shell;
@@ -39,17 +39,17 @@ public final class Call implements AutoCloseable {
         this.answer = Answer.of(shell.terminal(), given);
     }
 
-    /// Where it runs.
+    /// Returns the command's environment.
     public Shell shell() {
         return shell;
     }
 
-    /// Where it answers.
+    /// Returns the result printer.
     public Answer answer() {
         return answer;
     }
 
-    /// The program that the command is part of.
+    /// Returns the root command.
     public CommandLine program() {
         CommandLine program = spec.commandLine();
         while (program.getParent() != null) {
@@ -58,17 +58,17 @@ public final class Call implements AutoCloseable {
         return program;
     }
 
-    /// The argument of a label, which has to be given.
+    /// Returns a required positional argument.
     public String parameter(String label) {
         return optionalParameter(label).orElseThrow();
     }
 
-    /// The argument of a label, if it is given.
+    /// Returns an optional positional argument.
     public Optional<String> optionalParameter(String label) {
         return Optional.ofNullable(positional(label).getValue());
     }
 
-    /// The arguments of a label.
+    /// Returns the values of a variadic argument.
     public List<String> parameters(String label) {
         @Nullable List<String> all = positional(label).getValue();
         return all == null ? List.of() : List.copyOf(all);
@@ -81,31 +81,31 @@ public final class Call implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /// The value of an option, if it is given.
+    /// Returns the value of an option, if given.
     public Optional<String> option(String name) {
         return Optional.ofNullable(given.matchedOptionValue(name, null));
     }
 
-    /// The values of an option that may be given more than once.
+    /// Returns the values of a repeatable option.
     public List<String> options(String name) {
         return given.matchedOptionValue(name, List.of());
     }
 
-    /// Whether an option without a value is given.
+    /// Whether a flag is set.
     public boolean flag(String name) {
         return given.hasMatchedOption(name);
     }
 
-    /// An option that is a whole number.
+    /// Returns an integer option.
     ///
-    /// @throws UsageException when it is none
+    /// @throws UsageException if it is not an integer
     public OptionalLong number(String name) {
         return option(name).stream().mapToLong(text -> whole(name, text)).findFirst();
     }
 
-    /// An option that is a number of things, at least `least`.
+    /// Returns a count option with the minimum `least`.
     ///
-    /// @throws UsageException when it is none
+    /// @throws UsageException if it is not an integer or out of range
     public OptionalInt count(String name, int least) {
         OptionalLong number = number(name);
         if (number.isEmpty()) {
@@ -119,9 +119,9 @@ public final class Call implements AutoCloseable {
         return OptionalInt.of((int) value);
     }
 
-    /// An argument that is a whole number.
+    /// Returns an integer argument.
     ///
-    /// @throws UsageException when it is none
+    /// @throws UsageException if it is not an integer
     public long numberParameter(String label) {
         return whole(label, parameter(label));
     }
@@ -134,21 +134,21 @@ public final class Call implements AutoCloseable {
         }
     }
 
-    /// An option that is a time.
+    /// Returns a duration option.
     ///
-    /// @throws UsageException when it is none
+    /// @throws UsageException if it is not a duration
     public Optional<Duration> time(String name) {
         return option(name).map(text -> Durations.parse(name, text));
     }
 
-    /// An option that is a file.
+    /// Returns a path option.
     public Optional<Path> file(String name) {
         return option(name).map(shell::file);
     }
 
-    /// Refuses options of which more than one is given.
+    /// Checks mutually exclusive options.
     ///
-    /// @throws UsageException when there are several
+    /// @throws UsageException if more than one is given
     public void atMostOneOf(String... names) {
         List<String> found = List.of(names).stream().filter(this::flag).toList();
         if (found.size() > 1) {
@@ -157,9 +157,9 @@ public final class Call implements AutoCloseable {
         }
     }
 
-    /// The client of the servers that are asked.
+    /// Returns a client for all endpoints.
     ///
-    /// @throws concord.core.ConcordException.Unavailable when nothing listens at any of them
+    /// @throws concord.core.ConcordException.Unavailable if none accepts connections
     public Client client() throws IOException {
         Client open = client;
         if (open == null) {
@@ -171,46 +171,47 @@ public final class Call implements AutoCloseable {
         return open;
     }
 
-    /// The client of one of them; the caller closes it.
+    /// Returns a client for one endpoint. The caller must close it.
     Client client(String endpoint) throws IOException {
         return ServerOptions.connect(this, endpoint);
     }
 
-    /// Where the servers listen that the user names, if he names any.
+    /// Returns the endpoints that the user specified, if any.
     public List<String> namedEndpoints() {
         return ServerOptions.named(this).map(all -> List.of(all.split(",", -1))).orElse(List.of());
     }
 
-    /// Who asks, if somebody does.
+    /// Returns the access token, if any.
     ///
-    /// @throws IOException when the file with the token cannot be read
+    /// @throws IOException if the token file cannot be read
     public Optional<String> token() throws IOException {
         return ServerOptions.token(this);
     }
 
-    /// How long an operation may take.
+    /// Returns the operation timeout.
     public Duration timeout() {
         return ServerOptions.timeout(this);
     }
 
-    /// Who signs the servers' certificates, if that is said.
+    /// Returns the CA file, if any.
     public Optional<TlsFile> authority() {
         return ServerOptions.authority(this);
     }
 
-    /// What is shown to servers that ask for a certificate, if there is something.
+    /// Returns the client certificate and key, if any.
     public Optional<ClientTls.Own> ownCertificate() {
         return ServerOptions.own(this);
     }
 
-    /// The settings of the member, of a command that takes them.
+    /// Returns the member settings, for a command that accepts them.
     ///
-    /// @throws concord.core.ConcordException.InvalidRequest when there were faults, one a line
+    /// @throws concord.core.ConcordException.InvalidRequest if there were errors, listed one per
+    ///     line
     public Settings settings(SettingOptions options) {
         return options.settings(spec);
     }
 
-    /// The store, reading as fresh as is asked for.
+    /// Returns the store, with the requested read consistency.
     public Store store() throws IOException {
         Optional<Consistency> level = option(CONSISTENCY).map(Consistency::of);
         Store store = client().store();

@@ -12,9 +12,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Entries as rows of a table, whose cells are what `put` takes: JSON, or else a text.
+/// Converts between entries and CSV cells. As with `put`, a value is JSON or else a string.
 ///
-/// A text that a spreadsheet would calculate has a `'` before it, which is taken away again.
+/// Text that a spreadsheet would evaluate as a formula is prefixed with `'`, which import removes.
 final class Cells {
 
     static final List<String> COLUMNS =
@@ -25,7 +25,7 @@ final class Cells {
 
     private Cells() {}
 
-    /// An entry as a line of CSV, without its end.
+    /// Formats an entry as a CSV row, without a line terminator.
     static String row(Entry entry) throws IOException {
         Key key = entry.key();
         Value value = entry.value();
@@ -42,7 +42,7 @@ final class Cells {
                         key.text().isPresent() ? "" : BASE64));
     }
 
-    /// Cells as a line of CSV, without its end.
+    /// Formats cells as a CSV row, without a line terminator.
     static String row(List<String> cells) throws IOException {
         StringWriter line = new StringWriter();
         try (CsvGenerator csv = new CsvFactory().createGenerator(line)) {
@@ -56,7 +56,7 @@ final class Cells {
         return line.toString();
     }
 
-    /// The cell of a value that is JSON.
+    /// Formats a JSON value as a cell.
     static String of(Value json) {
         if (json.json().isTextual()) {
             String text = shown(json.json().textValue());
@@ -65,12 +65,12 @@ final class Cells {
         return json.toString();
     }
 
-    /// The value of a cell.
+    /// Parses a cell as a value.
     static Value value(String cell) {
         return isShown(cell) ? Value.of(text(cell)) : ValueArgument.jsonOrText(cell);
     }
 
-    /// The text of a cell.
+    /// Returns the unescaped text of a cell.
     static String text(String cell) {
         return isShown(cell) ? cell.substring(1) : cell;
     }

@@ -21,7 +21,7 @@ public final class ClusterCommands {
 
     private record Asked(String endpoint, Status status) {}
 
-    /// A member that is to join.
+    /// A member to be added.
     private record Joining(String id, String address) {
 
         static Joining of(String label, String text) {
@@ -36,7 +36,7 @@ public final class ClusterCommands {
 
     private ClusterCommands() {}
 
-    /// All of them.
+    /// Returns the `cluster` subcommands that use a server.
     public static List<CommandSpec> all(Shell shell) {
         return List.of(
                 status(shell),

@@ -12,15 +12,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/// A command as it is described: its name, what it takes, how it is used, and what it does. All
-/// options are taken as text; [Call] reads them, so that what is wrong with one is said in one way.
+/// Declares a command: its name, arguments, help and body. Options are captured as strings and
+/// parsed by [Call], so that errors are worded consistently.
 public final class Command implements Callable<Integer> {
 
-    /// What a command does.
+    /// The implementation of a command.
     @FunctionalInterface
     public interface Body {
 
-        /// Does it.
+        /// Runs the command.
         ///
         /// @return the [concord.cli.ExitCode]
         int run(Call call) throws IOException, InterruptedException;
@@ -44,29 +44,29 @@ public final class Command implements Callable<Integer> {
         spec.usageMessage().sortOptions(false).abbreviateSynopsis(true);
     }
 
-    /// A command that asks a server, with the options that say which.
+    /// Declares a command that uses a server and accepts the connection options.
     public static Command ofServer(Shell shell, String name, String description) {
         Command command = new Command(shell, name, description);
         command.asksServer = true;
         return command;
     }
 
-    /// A command that works here.
+    /// Declares a command that needs no server.
     public static Command local(Shell shell, String name, String description) {
         return new Command(shell, name, description);
     }
 
-    /// Takes one argument more, which has to be given.
+    /// Adds a required positional argument.
     public Command parameter(String label, String description) {
         return parameter(label, "1", Integer.toString(parameters++), description);
     }
 
-    /// Takes one argument more, which may be left out.
+    /// Adds an optional positional argument.
     public Command optionalParameter(String label, String description) {
         return parameter(label, "0..1", Integer.toString(parameters++), description);
     }
 
-    /// Takes arguments to the end, at least one.
+    /// Adds a trailing list of one or more arguments.
     public Command parameters(String label, String description) {
         return parameter(label, "1..*", parameters + "..*", description);
     }
@@ -89,13 +89,13 @@ public final class Command implements Callable<Integer> {
         return this;
     }
 
-    /// Takes everything behind its first argument as an argument, whatever it begins with.
+    /// Stops option parsing at the first positional argument.
     public Command takesTheRest() {
         spec.parser().stopAtPositional(true);
         return this;
     }
 
-    /// Takes an option with a value.
+    /// Adds an option with a value.
     public Command option(String name, String label, String description) {
         spec.addOption(
                 OptionSpec.builder(name)
@@ -106,7 +106,7 @@ public final class Command implements Callable<Integer> {
         return this;
     }
 
-    /// Takes an option with a value, more than once.
+    /// Adds a repeatable option.
     public Command options(String name, String label, String description) {
         spec.addOption(
                 OptionSpec.builder(name)
@@ -119,7 +119,7 @@ public final class Command implements Callable<Integer> {
         return this;
     }
 
-    /// Takes an option without a value.
+    /// Adds a boolean flag.
     public Command flag(String name, String description) {
         spec.addOption(
                 OptionSpec.builder(name)
@@ -129,13 +129,13 @@ public final class Command implements Callable<Integer> {
         return this;
     }
 
-    /// Answers people or programs, where no server is asked.
+    /// Adds `--output` to a local command.
     public Command answers() {
         spec.addOption(Answer.option());
         return this;
     }
 
-    /// Reads as fresh as is asked for.
+    /// Adds `--consistency`.
     public Command reads() {
         return option(
                 Call.CONSISTENCY,
@@ -143,25 +143,25 @@ public final class Command implements Callable<Integer> {
                 "Read consistency: eventual, leader or strong. Default: the server's setting.");
     }
 
-    /// Takes the settings of a member too, as `start` does.
+    /// Adds an option for each member setting, as `start` has.
     public Command settings(SettingOptions options) {
         this.settings = Optional.of(options);
         return note(SettingOptions.LAYERS);
     }
 
-    /// Says how the command is used, at the end of its help.
+    /// Adds an example to the help.
     public Command example(String line) {
         examples.add(line);
         return this;
     }
 
-    /// Says something more, at the end of its help.
+    /// Adds a paragraph to the end of the help.
     public Command note(String text) {
         notes.add(text);
         return this;
     }
 
-    /// The command, doing this.
+    /// Sets the body and returns the finished command.
     public CommandSpec runs(Body does) {
         if (asksServer) {
             ServerOptions.addTo(spec);

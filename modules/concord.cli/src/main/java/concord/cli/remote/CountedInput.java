@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.LongConsumer;
 
-/// Tells how many bytes of a stream were read.
+/// Reports the number of bytes read from a stream.
 final class CountedInput extends InputStream {
 
     private final InputStream in;

@@ -4,19 +4,19 @@ import concord.core.Lifetime;
 import concord.core.spi.Typed;
 import java.time.Duration;
 
-/// Times as people type them: `500ms`, `30s`, `1m30s`, `2h`, `7d`; a bare number is seconds. At
-/// most a hundred years.
+/// Parses durations of up to 100 years: `500ms`, `30s`, `1m30s`, `2h`, `7d`. A plain number means
+/// seconds.
 public final class Durations {
 
-    /// As long as anything may live: with more, clocks and counters overflow.
+    /// The maximum TTL. Longer durations would overflow clocks and counters.
     private static final Duration LONGEST = Lifetime.LONGEST_TTL;
 
     private Durations() {}
 
-    /// The time that a text is.
+    /// Parses a duration.
     ///
-    /// @param what what it is for, for the message
-    /// @throws UsageException when it is none
+    /// @param what the name of the argument, for error messages
+    /// @throws UsageException if the text is malformed or the duration too long
     public static Duration parse(String what, String text) {
         try {
             Duration time = Typed.seconds(text);
@@ -30,7 +30,7 @@ public final class Durations {
                             + Typed.shown(text)
                             + "'; it must be a duration, such as 500ms, 30s, 1m30s or 2h");
         } catch (ArithmeticException e) {
-            // refused below, as what is too long
+            // reported below as too long
         }
         throw new UsageException(
                 what + " is '" + text + "'; it must be at most " + LONGEST.toDays() + "d");

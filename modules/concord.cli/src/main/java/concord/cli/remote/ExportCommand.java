@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `export`: entries as lines of JSON or of CSV, which `import` reads.
+/// `export`: writes entries as JSON Lines or CSV, for `import`.
 final class ExportCommand {
 
     private static final String FILE = "FILE";

@@ -2,16 +2,16 @@ package concord.cli.remote;
 
 import java.util.regex.Pattern;
 
-/// Stars as shells, Redis and lists of permissions have them, and Concord has not: a prefix is what
-/// keys begin with, and a pattern is a regular expression.
+/// Detects glob wildcards, which users know from shells, Redis and ACLs. Concord has none: a prefix
+/// is literal, and a pattern is a regular expression.
 final class Globs {
 
-    /// Words and slashes, with a star at the end that would repeat only the last letter.
+    /// A path with a trailing `*`, which as a regular expression repeats only the last character.
     private static final Pattern GLOB = Pattern.compile("[\\w/:.-]*[\\w/]\\*");
 
     private Globs() {}
 
-    /// Says what a prefix means that ends with a star.
+    /// Warns if a prefix ends with `*`.
     static void explain(Call call, String prefix) {
         if (prefix.endsWith("*")) {
             call.shell()
@@ -25,9 +25,9 @@ final class Globs {
         }
     }
 
-    /// Refuses to delete by a pattern that is surely meant otherwise.
+    /// Guards a delete against a pattern that was evidently meant as a glob.
     ///
-    /// @throws UsageException when it is
+    /// @throws UsageException if the pattern looks like a glob
     static void check(String pattern) {
         if (GLOB.matcher(pattern).matches()) {
             String start = pattern.substring(0, pattern.length() - 1);

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `import`: puts entries that are JSON or CSV, as `export` and others write them.
+/// `import`: loads JSON or CSV entries written by `export` or other tools.
 final class ImportCommand {
 
     private static final String FILE = "FILE";
@@ -29,8 +29,7 @@ final class ImportCommand {
     private static final String PREFIX = "--prefix";
     private static final String DRY_RUN = "--dry-run";
 
-    /// What one request takes; fewer than any server's `batch.max` and far less than its limit of
-    /// bytes.
+    /// The size of a batch: below any server's `batch.max` and well below its request size limit.
     private static final int BATCH = 100;
 
     private static final int BATCH_BYTES = 1 << 20;
@@ -44,7 +43,7 @@ final class ImportCommand {
     private final Store store;
     private final Optional<String> prefix;
 
-    /// By the clock that expires keys: that of this machine may differ.
+    /// The server's time, which governs expiry and may differ from the local clock.
     private final Instant now;
 
     private final Set<ImportForm> forms = EnumSet.noneOf(ImportForm.class);

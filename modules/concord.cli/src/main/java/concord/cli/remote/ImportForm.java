@@ -10,13 +10,13 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
 import java.util.Optional;
 
-/// The form of an entry, told by its fields: how its key and its value are written.
+/// The format of an imported entry, detected from its fields.
 enum ImportForm {
-    /// What `export`, `list -o json` and the HTTP API write.
+    /// The output of `export`, `list -o json` and the HTTP API.
     CONCORD(""),
-    /// What `etcdctl get -w json` writes: key and value in base64.
+    /// The output of `etcdctl get -w json`, with key and value in base64.
     ETCD("as an etcd export: keys and values were decoded"),
-    /// What `consul kv export` writes: the value in base64.
+    /// The output of `consul kv export`, with the value in base64.
     CONSUL("as a Consul export: values were decoded");
 
     private final String told;
@@ -25,7 +25,7 @@ enum ImportForm {
         this.told = told;
     }
 
-    /// What is said of entries of this form; nothing of our own.
+    /// Returns the notice to print for this format; empty for Concord's own.
     String told() {
         return told;
     }
@@ -49,7 +49,7 @@ enum ImportForm {
                 : entry.given("value").map(it -> decoded(it.text())).orElseGet(() -> Value.of(""));
     }
 
-    /// As `put` stores it: JSON, else a text, else bytes.
+    /// Decodes a value as JSON, else as a string, else as raw bytes.
     private static Value decoded(String base64) {
         byte[] bytes = Base64.getDecoder().decode(base64);
         try {

@@ -7,24 +7,24 @@ import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of a file, one at a time, each as JSON, whatever the file is: JSON or a table in
-/// CSV, compressed by gzip or not, with a byte-order mark or without.
+/// Reads the entries of a file one at a time, as JSON. The file may be JSON or CSV, with optional
+/// gzip compression and byte-order mark.
 interface ImportSource {
 
-    /// The next entry, which may be broken, or null when there is none.
+    /// Returns the next entry without validating it, or null at the end.
     ///
-    /// @throws ImportedLine.WrongException when it cannot be told where the next one begins
+    /// @throws ImportedLine.WrongException if the boundary of the entry cannot be found
     byte @Nullable [] next() throws IOException, ImportedLine.WrongException;
 
-    /// The line at which the last entry began.
+    /// Returns the line on which the last entry started.
     long line();
 
-    /// What the file has besides entries, which is left out; empty when nothing is.
+    /// Describes the ignored parts of the file; empty if there are none.
     default String leftOut() {
         return "";
     }
 
-    /// The entries of a file.
+    /// Detects the format and opens a source.
     static ImportSource of(InputStream file) throws IOException {
         InputStream in = unpacked(new BufferedInputStream(file));
         in.skipNBytes(BrokenJson.markLength(start(in, 3)));

@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// An entry that was JSON, whose value is stored digit for digit.
+/// A parsed entry. Numbers in its value keep their full precision.
 ///
-/// @param form the form that it has
-/// @param key its key
-/// @param value its value
-/// @param expiresAt when its time to live ends
-/// @param ttl how long it lives from now on, where that is said instead
-/// @param lease whether it belonged to a lease
+/// @param form the detected format
+/// @param key the key
+/// @param value the value
+/// @param expiresAt the absolute expiry time
+/// @param ttl the relative time to live, if given instead
+/// @param lease whether the key was attached to a lease
 record ImportedLine(
         ImportForm form,
         Key key,
@@ -31,7 +31,7 @@ record ImportedLine(
 
     private static final String FORM = "{\"key\": …, \"value\": …}";
 
-    /// What is no entry.
+    /// Thrown for a malformed entry.
     static final class WrongException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -40,16 +40,16 @@ record ImportedLine(
         }
     }
 
-    /// The entries of a value: one, those that an answer of the HTTP API or of `etcdctl` has, or
-    /// one for each field of a plain object.
+    /// Parses a single entry, an HTTP API or `etcdctl` response with several, or a plain object
+    /// with one entry per field.
     ///
-    /// @param prefix what the names of a plain object's fields are put behind; without it there is
-    ///   none
+    /// @param prefix prepended to the field names of a plain object; if absent, plain objects are
+    ///     rejected
     static List<ImportedLine> parse(byte[] json, Optional<String> prefix) throws WrongException {
         try {
             return read(JsonFields.read(json, "the entry", FORM), prefix);
         } catch (ConcordException | DateTimeException | IllegalArgumentException e) {
-            // The text that is wrong at its line 1 is some line of a file.
+            // The parser's "line 1" is relative to the entry, not to the file.
             throw new WrongException(
                     String.valueOf(e.getMessage()).replace("at line 1, column", "at column"));
         }
@@ -83,7 +83,7 @@ record ImportedLine(
         return entries.list().stream().map(entry -> read(entry.object(FORM))).toList();
     }
 
-    /// Fields that have other names are revisions, which the store gives anew.
+    /// Reads an entry. Other fields, such as revisions, are ignored: the store assigns new ones.
     private static ImportedLine read(JsonFields fields) {
         if (!fields.has("key")) {
             throw new ConcordException.InvalidRequest(
@@ -102,7 +102,7 @@ record ImportedLine(
                 fields.given("lease").filter(lease -> !isNone(lease)).isPresent());
     }
 
-    /// Redis says -1 of a key that lives for ever, and etcd 0 of one without a lease.
+    /// Redis uses -1 for "no expiry", and etcd uses 0 for "no lease".
     private static boolean isNone(JsonSlice number) {
         String text = number.value().toString();
         return text.equals("-1") || text.equals("0") || text.equals("\"0\"");
@@ -116,7 +116,7 @@ record ImportedLine(
         }
     }
 
-    /// The put that makes it, at a moment; empty when it has ended before.
+    /// Returns the put for this entry, or empty if it has expired by `now`.
     Optional<Put> put(Instant now) {
         Put put = Put.of(key, value);
         Optional<Duration> left = ttl.or(() -> expiresAt.map(end -> Duration.between(now, end)));

@@ -23,12 +23,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a table in CSV, whose first line names the columns: those that `export --csv`
-/// writes, of which `key` and `value` are enough. Cells are separated by commas, semicolons or
-/// tabs.
+/// Reads CSV with a header row, as written by `export --csv`. Only the columns `key` and `value`
+/// are required. The separator may be a comma, semicolon or tab.
 final class ImportedRows implements ImportSource {
 
-    /// Those that JSON has too; revisions are told and not used.
+    /// The known columns, named like the JSON fields. Revisions are exported but not imported.
     private static final List<String> COLUMNS =
             List.of(
                     "key",
@@ -66,8 +65,7 @@ final class ImportedRows implements ImportSource {
         rows.setSchema(CsvSchema.emptySchema().withHeader().withColumnSeparator(separator));
     }
 
-    /// What separates cells, if this is the beginning of a table with a column `key` and a column
-    /// `value`.
+    /// Returns the separator if the bytes start with a header row that has `key` and `value`.
     static Optional<Character> separator(byte[] start) {
         var line = FIRST_LINE.matcher(new String(start, StandardCharsets.UTF_8));
         var separator = SEPARATOR.matcher(line.lookingAt() ? line.group() : "");
@@ -83,8 +81,7 @@ final class ImportedRows implements ImportSource {
                 : Optional.empty();
     }
 
-    /// How long the line is that tells Excel what separates cells, such as `sep=;`, before the
-    /// table.
+    /// Returns the length of a leading Excel separator hint, such as `sep=;`.
     static int separatorLine(byte[] start) {
         var line = SEPARATOR_LINE.matcher(new String(start, StandardCharsets.US_ASCII));
         return line.lookingAt() ? line.end() : 0;

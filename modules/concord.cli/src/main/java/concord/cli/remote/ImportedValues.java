@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/// The values of JSON in a file, one at a time: a line each, over several lines, or in an array.
+/// Splits a file into JSON values, which may be one per line, span lines or form an array.
 ///
-/// Where the first value has a line of its own, each has: then one that is broken ends with its
-/// line, and does not take those with it that follow.
+/// If the first value fills exactly one line, the file is read as JSON Lines, so that a malformed
+/// value cannot swallow the following ones.
 final class ImportedValues implements ImportSource {
 
     private final InputStream in;
@@ -18,7 +18,7 @@ final class ImportedValues implements ImportSource {
     private long line = 1;
     private long begun = 1;
 
-    /// @param in which can go back to a mark
+    /// @param in a stream that supports `mark`
     ImportedValues(InputStream in) {
         this.in = in;
     }
@@ -52,7 +52,7 @@ final class ImportedValues implements ImportSource {
         return value.toByteArray();
     }
 
-    /// What separates values, the brackets of the array that has them included.
+    /// Whether the byte separates values. This includes the brackets of an enclosing array.
     private boolean isBetween(int b) {
         if (b == '[' && isFirst && !inArray) {
             inArray = true;
@@ -71,7 +71,7 @@ final class ImportedValues implements ImportSource {
         }
     }
 
-    /// Reads up to where the object, the array or the word ends that begins here.
+    /// Reads to the end of the object, array or scalar that starts here.
     private void value(int first, ByteArrayOutputStream value) throws IOException {
         int depth = 0;
         boolean isText = false;
@@ -95,7 +95,7 @@ final class ImportedValues implements ImportSource {
         }
     }
 
-    /// Whether a number or a word ends here.
+    /// Whether a number or literal ends here.
     private boolean isEndOfWord() throws IOException {
         in.mark(1);
         int b = in.read();

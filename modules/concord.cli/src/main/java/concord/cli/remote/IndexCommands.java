@@ -26,7 +26,7 @@ public final class IndexCommands {
 
     private IndexCommands() {}
 
-    /// All of them.
+    /// Returns the `index` subcommands.
     public static List<CommandSpec> all(Shell shell) {
         return List.of(list(shell), create(shell), drop(shell), lookup(shell));
     }

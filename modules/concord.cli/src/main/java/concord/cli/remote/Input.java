@@ -5,33 +5,33 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 
-/// What a command is given to read: standard input, or a file.
+/// Reads a command's input from a file or standard input.
 final class Input {
 
-    /// The name of standard input.
+    /// The file name that selects standard input.
     static final String STANDARD = "-";
 
     private Input() {}
 
-    /// All bytes of a file, or of standard input when that is its name.
+    /// Reads all bytes of a file, or of standard input for `-`.
     static byte[] bytes(Call call, String name) throws IOException {
         return name.equals(STANDARD)
                 ? call.shell().terminal().in().readAllBytes()
                 : Files.readAllBytes(call.shell().file(name));
     }
 
-    /// The text of a file, or of standard input when that is its name.
+    /// Reads the text of a file, or of standard input for `-`.
     ///
-    /// @param what what it is, for the message
-    /// @throws UsageException when it is no text
+    /// @param what the name of the input, for error messages
+    /// @throws UsageException if the input is not valid text
     static String text(Call call, String name, String what) throws IOException {
         return text(bytes(call, name), what + " is not valid UTF-8");
     }
 
-    /// The text that bytes are, in UTF-8 or with a mark that says what it is.
+    /// Decodes bytes as UTF-8, or as their byte-order mark indicates.
     ///
-    /// @param refusal what to say when they are none
-    /// @throws UsageException when they are none
+    /// @param refusal the error message
+    /// @throws UsageException if the bytes are not valid text
     static String text(byte[] bytes, String refusal) {
         try {
             return Typed.decoded(bytes);

@@ -77,7 +77,7 @@ final class KeyCommands {
         return ExitCode.OK;
     }
 
-    /// A JSON value as people read it: a text without its quotes.
+    /// Formats a JSON value for display, with strings unquoted.
     private static String text(Value value) {
         String json = value.toString();
         return json.startsWith("\"") ? value.as(String.class) : json;

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 
-/// How long calls took, counted in buckets at most 1/64 wide, by any number of threads. Longer than
-/// two minutes counts as two minutes.
+/// A thread-safe latency histogram with a relative bucket width of at most 1/64. Values are capped
+/// at two minutes.
 final class Latencies {
 
     private static final int PRECISION_BITS = 6;
@@ -31,7 +31,7 @@ final class Latencies {
         return errors.sum();
     }
 
-    /// How many calls succeeded.
+    /// Returns the number of successful calls.
     long count() {
         long count = 0;
         for (int i = 0; i < counts.length(); i++) {
@@ -40,12 +40,12 @@ final class Latencies {
         return count;
     }
 
-    /// The longest of all in milliseconds; 0 when there is none.
+    /// Returns the maximum latency in milliseconds, or 0 if empty.
     double maxMillis() {
         return longest.get() / 1e6;
     }
 
-    /// What a share of all, such as 0.99, did not exceed, in milliseconds; 0 when there is none.
+    /// Returns a quantile, such as 0.99, in milliseconds, or 0 if empty.
     double millis(double share) {
         long rank = Math.max(1, (long) Math.ceil(share * count()));
         long seen = 0;

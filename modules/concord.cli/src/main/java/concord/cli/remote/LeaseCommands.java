@@ -22,7 +22,7 @@ public final class LeaseCommands {
 
     private LeaseCommands() {}
 
-    /// All of them.
+    /// Returns the `lease` subcommands.
     public static List<CommandSpec> all(Shell shell) {
         return List.of(grant(shell), list(shell), show(shell), keepAlive(shell), revoke(shell));
     }

@@ -11,8 +11,8 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Whether anything listens where the servers should be. The client tries until its time is over,
-/// for a cluster may be choosing its leader; a person who has not started a server is told at once.
+/// Fails fast if no server is running. The client alone would retry until its timeout, since a
+/// cluster may be electing a leader.
 final class Listening {
 
     private static final int PATIENCE_MILLIS = 1000;
@@ -20,10 +20,9 @@ final class Listening {
 
     private Listening() {}
 
-    /// Looks whether one of the endpoints takes connections. What cannot be told is left to the
-    /// client.
+    /// Checks that an endpoint accepts connections. Inconclusive cases are left to the client.
     ///
-    /// @throws ConcordException.Unavailable when all of them refuse
+    /// @throws ConcordException.Unavailable if all endpoints are unreachable
     static void check(String endpoints) {
         List<String> refused = new ArrayList<>();
         for (String endpoint : endpoints.split(",", -1)) {

@@ -6,14 +6,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.stream.Stream;
 
-/// Entries as they come: rows of a table for people, objects of JSON, one a line, for programs.
+/// Streams entries as table rows or JSON Lines.
 final class Listing {
 
     private Listing() {}
 
-    /// Prints entries and closes where they come from.
+    /// Prints the entries and closes the stream.
     ///
-    /// @return how many there were
+    /// @return the number of entries
     static long print(Call call, Stream<Entry> entries, boolean keysOnly) throws IOException {
         Answer answer = call.answer();
         long count = 0;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `lock`: runs a program while no other machine does.
+/// `lock`: runs a program while holding a distributed lock.
 final class LockCommand {
 
     private static final String NAME = "NAME";
@@ -17,10 +17,10 @@ final class LockCommand {
     private static final String TTL = "--ttl";
     private static final Duration DEFAULT_TTL = Duration.ofSeconds(15);
 
-    /// Try again later: what cron, systemd and `sysexits.h` know it as.
+    /// `EX_TEMPFAIL` from `sysexits.h`, the conventional "try again later" under cron and systemd.
     private static final int NOT_HELD = 75;
 
-    /// How long the program may take to end after it was told to.
+    /// The grace period for the program to terminate.
     private static final long PATIENCE_SECONDS = 10;
 
     private LockCommand() {}
@@ -92,7 +92,7 @@ final class LockCommand {
                         .inheritIO();
         builder.environment().put("CONCORD_LOCK_TOKEN", Long.toString(held.token()));
         Process process = builder.start();
-        // Whoever ends this process means the program, which no other may run beside.
+        // Terminate the program with this process, so that it does not run without the lock.
         Thread atExit =
                 new Thread(() -> {
                     end(process);

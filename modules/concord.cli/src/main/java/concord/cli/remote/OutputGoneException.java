@@ -2,7 +2,7 @@ package concord.cli.remote;
 
 import java.io.IOException;
 
-/// The reader of the output has gone.
+/// Thrown when standard output is a closed pipe.
 public final class OutputGoneException extends IOException {
 
     private static final long serialVersionUID = 1L;

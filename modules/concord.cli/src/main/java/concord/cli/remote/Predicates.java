@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Predicates as people type them: `/age >= 30`, `/role in ["admin","editor"]`, `/email exists`; or
-/// as the JSON of a query.
+/// Parses predicates such as `/age >= 30`, `/role in ["admin","editor"]` and `/email exists`, or
+/// their JSON form.
 final class Predicates {
 
     private static final Pattern FORM =
@@ -20,7 +20,7 @@ final class Predicates {
                             + "\\s*(.*?)\\s*",
                     Pattern.DOTALL);
 
-    /// What SQL or a program would join two comparisons with.
+    /// Matches the boolean operators of SQL and programming languages.
     private static final Pattern JOINED =
             Pattern.compile(
                     ".*(\\s(and|or)\\s|&&|\\|\\|).*", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
@@ -29,14 +29,14 @@ final class Predicates {
 
     private Predicates() {}
 
-    /// All of some predicates, if there are any.
+    /// Returns the conjunction of the predicates, if there are any.
     static Optional<Predicate> all(List<String> texts) {
         return texts.stream().map(Predicates::parse).reduce(Predicate::and);
     }
 
-    /// The predicate of a text.
+    /// Parses a predicate.
     ///
-    /// @throws UsageException when it is none
+    /// @throws UsageException if it is malformed
     static Predicate parse(String text) {
         if (text.stripLeading().startsWith("{")) {
             return Predicate.parse(text);
@@ -65,9 +65,8 @@ final class Predicates {
         };
     }
 
-    /// The value to compare with: JSON, a text in single quotes, or a text without any. What looks
-    /// like more than a text is refused: taken for one, it would be equal to nothing, and `!=`
-    /// would hold for everything.
+    /// Parses an operand: JSON, a single-quoted string or a bare string. Text that looks like an
+    /// expression is rejected: as a string it would equal nothing, and `!=` would match everything.
     private static Value operand(String text, String operand) {
         Optional<Value> json = json(operand);
         if (json.isPresent()) {
@@ -105,7 +104,7 @@ final class Predicates {
                         + " contains red', or the JSON form of a query's 'where'");
     }
 
-    /// A value: JSON, or a text without its quotes when it is no JSON.
+    /// Parses a value as JSON, falling back to an unquoted string.
     static Value value(String text) {
         return json(text).orElseGet(() -> Value.of(text));
     }

@@ -4,13 +4,13 @@ import concord.cli.Terminal;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// A bar that shows how far something has come, on a screen alone, and is gone at its end.
+/// A progress bar, shown only on a terminal and erased when closed.
 final class Progress implements AutoCloseable {
 
     private static final int WIDTH = 30;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// Ends a line that was drawn over: the cursor to its start, and the rest of it cleared.
+    /// Moves the cursor to the start of the line and clears the line.
     private static final String FROM_START = "\r\u001b[K";
 
     private final Terminal terminal;
@@ -20,13 +20,13 @@ final class Progress implements AutoCloseable {
     private long nextNanos;
     private boolean drawn;
 
-    /// @param what is done
-    /// @param total how much there is to do; 0 when nobody knows
+    /// @param what the label
+    /// @param total the amount of work, or 0 if unknown
     Progress(Terminal terminal, String what, long total) {
         this(terminal, what, total, System::nanoTime);
     }
 
-    /// @param clock nanoseconds, from an arbitrary moment
+    /// @param clock a monotonic nanosecond clock
     Progress(Terminal terminal, String what, long total, LongSupplier clock) {
         this.terminal = terminal;
         this.what = what;
@@ -35,7 +35,7 @@ final class Progress implements AutoCloseable {
         this.nextNanos = clock.getAsLong() + PAUSE_NANOS;
     }
 
-    /// Shows, ten times a second at most, that so much is done.
+    /// Updates the progress, redrawing at most ten times per second.
     void at(long done) {
         if (terminal.errIsScreen() && clock.getAsLong() - nextNanos >= 0) {
             nextNanos = clock.getAsLong() + PAUSE_NANOS;

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `list` and `query`: several entries at one revision, printed as they come.
+/// `list` and `query`: stream entries read at one revision.
 final class RangeCommands {
 
     private static final String PREFIX = "--prefix";
@@ -92,7 +92,7 @@ final class RangeCommands {
         return ExitCode.OK;
     }
 
-    /// The range that the options of `list` are.
+    /// Builds the range from the options of `list`.
     static Range range(Call call) {
         Optional<String> prefix = call.option(PREFIX);
         Optional<Key> from = call.option(FROM).map(Key::of);
@@ -201,7 +201,7 @@ final class RangeCommands {
         return Query.parse(text(call, whole.get()));
     }
 
-    /// A query that is given itself, or by `-` or `@FILE`.
+    /// Reads a query given inline, as `-` or as `@FILE`.
     private static String text(Call call, String argument) throws IOException {
         boolean isFile = argument.startsWith("@");
         return isFile || argument.equals(Input.STANDARD)

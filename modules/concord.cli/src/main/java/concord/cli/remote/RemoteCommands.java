@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The commands that ask a server: those that stand alone, and those in groups.
+/// The commands that use a server.
 ///
-/// A command more is a line here: a class of this package that describes it by [Command] and does
-/// it with a [Call].
+/// To add one, declare it with [Command] in a class of this package, implement it with a [Call],
+/// and list it here.
 public final class RemoteCommands {
 
     private RemoteCommands() {}
 
-    /// Those that stand alone, in the order of the help.
+    /// Returns the top-level commands, in help order.
     public static List<CommandSpec> alone(Shell shell) {
         List<CommandSpec> all = new ArrayList<>(KeyCommands.all(shell));
         all.addAll(RangeCommands.all(shell));

@@ -8,10 +8,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// Runs a command, and says what went wrong and what to do about it.
+/// Runs a command and turns failures into messages, hints and exit codes.
 final class Run {
 
-    /// What to do when no server answers.
+    /// The hint shown when no server is reachable.
     static final String START_ONE =
             "start a server with 'concord start', or pass its address with --endpoint or"
                     + " CONCORD_ENDPOINT";
@@ -39,7 +39,7 @@ final class Run {
         } catch (ConcordException e) {
             return failed(call, e);
         } catch (OutputGoneException e) {
-            // Nobody is there to be told, as behind 'head'.
+            // The reader closed the pipe, as 'head' does; exit silently.
         } catch (IOException e) {
             terminal.complain(reason(e));
         } catch (InterruptedException e) {
@@ -49,7 +49,7 @@ final class Run {
         return ExitCode.FAILED;
     }
 
-    /// Says what went wrong though the arguments are right.
+    /// Reports a failure that is not a usage error.
     static int failed(Call call, ConcordException e) {
         tell(call, e, whatToDo(e));
         return ExitCode.FAILED;
@@ -101,7 +101,7 @@ final class Run {
         return String.valueOf(e.getMessage()).startsWith("no server answers");
     }
 
-    /// What a failure of input or output is for people.
+    /// Returns a readable description of an I/O error.
     private static String reason(IOException e) {
         if (e instanceof NoSuchFileException missing) {
             return "no such file: " + missing.getFile();

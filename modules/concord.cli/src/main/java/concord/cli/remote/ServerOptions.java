@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// The options of every command that asks a server: which, as whom, and how it answers.
+/// The connection, authentication and output options of commands that use a server.
 final class ServerOptions {
 
     static final String ENDPOINT = "--endpoint";
@@ -26,7 +26,7 @@ final class ServerOptions {
 
     private ServerOptions() {}
 
-    /// Gives a command the options, in a part of its help of their own.
+    /// Adds the options to a command, in their own help section.
     static void addTo(CommandSpec spec) {
         spec.addArgGroup(
                 ArgGroupSpec.builder()
@@ -88,12 +88,12 @@ final class ServerOptions {
                 .build();
     }
 
-    /// Where the servers listen.
+    /// Returns the endpoints, or the default.
     static String endpoints(Call call) {
         return named(call).orElse(DEFAULT_ENDPOINT);
     }
 
-    /// Where the servers listen that the user names. What has no scheme is taken as HTTP.
+    /// Returns the endpoints that the user specified. The scheme defaults to HTTP.
     static Optional<String> named(Call call) {
         return given(call, ENDPOINT, "CONCORD_ENDPOINT").map(ServerOptions::withSchemes);
     }
@@ -111,16 +111,16 @@ final class ServerOptions {
         return all.toString();
     }
 
-    /// How long an operation may take.
+    /// Returns the operation timeout.
     static Duration timeout(Call call) {
         return given(call, TIMEOUT, "CONCORD_TIMEOUT")
                 .map(text -> Durations.parse("the timeout", text))
                 .orElse(Client.DEFAULT_TIMEOUT);
     }
 
-    /// A client of these servers, as the options and the environment say.
+    /// Creates a client from the options and the environment.
     ///
-    /// @throws IOException when the file with the token cannot be read
+    /// @throws IOException if the token file cannot be read
     static Client connect(Call call, String endpoints) throws IOException {
         Client.Builder builder = Client.builder(endpoints).timeout(timeout(call));
         token(call).ifPresent(builder::token);
@@ -129,12 +129,12 @@ final class ServerOptions {
         return builder.connect();
     }
 
-    /// Who signs the servers' certificates.
+    /// Returns the CA file, if any.
     static Optional<TlsFile> authority(Call call) {
         return given(call, CA, "CONCORD_CA").map(name -> new TlsFile(CA, call.shell().file(name)));
     }
 
-    /// What is shown to servers that ask for a certificate.
+    /// Returns the client certificate and key, if any.
     static Optional<ClientTls.Own> own(Call call) {
         Optional<String> certificate = given(call, CERT, "CONCORD_CERT");
         Optional<String> key = given(call, KEY, "CONCORD_KEY");
@@ -148,9 +148,9 @@ final class ServerOptions {
                         new TlsFile(KEY, shell.file(key.orElseThrow()))));
     }
 
-    /// Who asks.
+    /// Returns the access token, if any.
     ///
-    /// @throws IOException when the file with the token cannot be read
+    /// @throws IOException if the token file cannot be read
     static Optional<String> token(Call call) throws IOException {
         Optional<String> option = call.option(TOKEN);
         Optional<String> file = call.option(TOKEN_FILE);

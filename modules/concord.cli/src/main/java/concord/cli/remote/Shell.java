@@ -6,21 +6,21 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where a command runs.
+/// The environment of a command.
 ///
-/// @param terminal where it reads and writes
-/// @param environment the variables of the process
-/// @param directory where relative paths start
+/// @param terminal the standard streams
+/// @param environment the environment variables
+/// @param directory the working directory
 public record Shell(Terminal terminal, Map<String, String> environment, Path directory) {
 
-    /// A variable of the environment that is set to something.
+    /// Returns an environment variable if it is set and not empty.
     Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name))
                 .map(Typed::text)
                 .filter(it -> !it.isEmpty());
     }
 
-    /// A file by the name that the user gave.
+    /// Resolves a path against the working directory.
     public Path file(String name) {
         return directory.resolve(Typed.path(name));
     }

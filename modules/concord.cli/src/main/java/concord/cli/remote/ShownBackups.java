@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Backups that show on a screen how far they are: by bytes when a file is sent or comes, by
-/// seconds while the server works.
+/// Adds progress output to backup operations: bytes during a transfer, elapsed seconds while the
+/// server works.
 ///
-/// @param backups what does it
-/// @param terminal where it is shown
+/// @param backups the delegate
+/// @param terminal shows the progress
 record ShownBackups(Backups backups, Terminal terminal) implements Backups {
 
     private static final int BUFFER_BYTES = 1 << 16;

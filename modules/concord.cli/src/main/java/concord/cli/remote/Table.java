@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Rows under a heading, in columns that are as wide as what is in them. Of a long table the first
-/// rows say how wide; it is printed while it is read, however long it is.
+/// A text table with aligned columns. The first rows determine the widths, so a table of any length
+/// can be streamed.
 public final class Table {
 
-    /// Takes a line.
+    /// Receives output lines.
     @FunctionalInterface
     interface Lines {
         void line(String line) throws IOException;
@@ -24,18 +24,18 @@ public final class Table {
         this.heading = heading;
     }
 
-    /// A table without rows.
+    /// Creates an empty table.
     public static Table of(String... heading) {
         return new Table(List.of(heading));
     }
 
-    /// One row more.
+    /// Adds a row.
     public Table row(Object... cells) {
         rows.add(Arrays.stream(cells).map(Table::clean).toList());
         return this;
     }
 
-    /// Control characters would move the cursor.
+    /// Sanitizes control characters, which could move the cursor.
     static String clean(Object cell) {
         StringBuilder clean = new StringBuilder();
         String.valueOf(cell)
@@ -58,12 +58,12 @@ public final class Table {
         printing.end();
     }
 
-    /// Prints rows as they come, under the heading of this table.
+    /// Starts streaming rows under this table's heading.
     Printing printing(Lines lines) {
         return new Printing(lines);
     }
 
-    /// A table that is printed while its rows come.
+    /// A table that is printed as its rows arrive.
     final class Printing {
 
         private final Lines lines;
@@ -89,7 +89,7 @@ public final class Table {
             }
         }
 
-        /// Prints what has been kept back. A table without rows has no heading either.
+        /// Prints any buffered rows. An empty table prints no heading.
         void end() throws IOException {
             if (first.isEmpty()) {
                 return;

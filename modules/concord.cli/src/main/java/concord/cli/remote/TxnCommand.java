@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `txn`: compares and operations at one revision, as JSON in the form that HTTP takes.
+/// `txn`: runs a transaction given in the JSON format of the HTTP API.
 final class TxnCommand {
 
     private static final String TXN = "TXN";
@@ -78,8 +78,7 @@ final class TxnCommand {
         return ExitCode.OK;
     }
 
-    /// The transaction that is given, as a file or itself: bytes of what is no text are refused as
-    /// JSON.
+    /// Reads the transaction from a file or the argument. Binary input is rejected as invalid JSON.
     private static Txn read(Call call) throws IOException {
         String given = call.parameter(TXN);
         byte[] json =

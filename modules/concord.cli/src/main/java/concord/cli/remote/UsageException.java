@@ -1,11 +1,11 @@
 package concord.cli.remote;
 
-/// What was asked for cannot be done as it stands: the arguments do not fit.
+/// Thrown for invalid command-line arguments.
 public final class UsageException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /// @param message what does not fit, and what would
+    /// @param message describes the error and the valid form
     public UsageException(String message) {
         super(message);
     }

@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The value that a put is given: as an argument, from standard input or from a file.
+/// Reads the value of a `put` from an argument, standard input or a file.
 ///
-/// What is JSON is stored as JSON, what is not is a text: `5` is a number, `hello` a text. What
-/// looks like JSON and is not is refused, for a comma that was forgotten should not make a text of
-/// an object.
+/// Valid JSON is stored as JSON and anything else as a string: `5` is a number, `hello` a string.
+/// Input that looks like JSON but is malformed is rejected, so that a missing comma does not turn
+/// an object into a string.
 final class ValueArgument {
 
     static final String VALUE = "VALUE";
@@ -116,7 +116,7 @@ final class ValueArgument {
         return start.startsWith("{") || start.startsWith("[") || start.startsWith("\"");
     }
 
-    /// The JSON that a text is, or the text.
+    /// Parses text as JSON, falling back to a string.
     static Value jsonOrText(String text) {
         try {
             return Value.json(text);

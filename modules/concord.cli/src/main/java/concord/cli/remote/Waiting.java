@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Shows on a screen for how many seconds the server has been at work, where nobody knows how much
-/// is left.
+/// Shows the elapsed seconds on a terminal during a server operation of unknown length.
 final class Waiting implements AutoCloseable {
 
     private static final Duration STEP = Duration.ofMillis(200);
@@ -29,7 +28,7 @@ final class Waiting implements AutoCloseable {
                 progress.at(Duration.ofNanos(System.nanoTime() - start).toSeconds());
             }
         } catch (InterruptedException e) {
-            // It is done.
+            // The operation has finished.
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `watch`: changes as they come, a line each.
+/// `watch`: streams changes, one per line.
 final class WatchCommand {
 
     private static final String KEY = "KEY";
@@ -154,7 +154,7 @@ final class WatchCommand {
                 }));
     }
 
-    /// Columns that need not wait for the next line to know how wide they are.
+    /// Formats a change with column widths that do not depend on later lines.
     private static String text(Changes of, Change change, boolean withPrevious) {
         String line =
                 "%-8d  %-6s  %s"

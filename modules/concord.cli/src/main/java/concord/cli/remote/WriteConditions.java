@@ -6,7 +6,7 @@ import concord.core.Key;
 import concord.core.Outcome;
 import java.util.List;
 
-/// What has to hold of a key for a write to take effect: one condition at most.
+/// The options that make a write conditional. At most one may be given.
 final class WriteConditions {
 
     private static final String ABSENT = "--if-absent";
@@ -20,7 +20,7 @@ final class WriteConditions {
 
     private WriteConditions() {}
 
-    /// Gives a command those that make sense for a key that is there.
+    /// Adds the conditions that apply to an existing key.
     static Command on(Command command) {
         return command.flag(PRESENT, "Only if the key exists.")
                 .option(VALUE, "VALUE", "Only if the key has this value: JSON, or else a string.")
@@ -32,17 +32,17 @@ final class WriteConditions {
                         "Only if the value matches this predicate, such as '/version < 2'.");
     }
 
-    /// Gives a command all of them.
+    /// Adds all conditions.
     static Command onPut(Command command) {
         return on(command.flag(ABSENT, "Only if the key does not exist."));
     }
 
-    /// Whether there is one.
+    /// Whether a condition is given.
     static boolean isGiven(Call call) {
         return ALL.stream().anyMatch(call::flag);
     }
 
-    /// What it is.
+    /// Parses the given condition.
     static Condition of(Call call) {
         call.atMostOneOf(ALL.toArray(String[]::new));
         if (call.flag(ABSENT)) {
@@ -64,7 +64,7 @@ final class WriteConditions {
                 .orElse(Condition.ALWAYS);
     }
 
-    /// Fails when a write has had no effect.
+    /// Throws if a write had no effect.
     static void check(Outcome outcome, Key key) {
         switch (outcome) {
             case DONE -> {}

@@ -9,8 +9,8 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
-/// The events, each made when what it tells of is over. So they have no duration of their own, but
-/// a field that says how long it took.
+/// The Flight Recorder event types. Each event is created after its activity has finished, so the
+/// elapsed time is a field rather than the event's own duration.
 final class Flight {
 
     private Flight() {}
@@ -30,7 +30,7 @@ final class Flight {
         long took;
     }
 
-    /// An entry of the log was applied.
+    /// A log entry was applied.
     @Name("concord.Apply")
     @Label("Apply")
     @Description("A log entry was applied")
@@ -48,7 +48,7 @@ final class Flight {
         long took;
     }
 
-    /// A read has waited.
+    /// A read waited at the read barrier.
     @Name("concord.Barrier")
     @Label("Read barrier")
     @Description("A read waited for the local state to catch up")

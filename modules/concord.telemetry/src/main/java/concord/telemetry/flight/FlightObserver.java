@@ -3,7 +3,7 @@ package concord.telemetry.flight;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 
-/// Tells Java Flight Recorder what takes time in a member.
+/// Reports a member's timings to Java Flight Recorder.
 final class FlightObserver implements Observer {
 
     @Override
@@ -45,7 +45,7 @@ final class FlightObserver implements Observer {
                 }
             }
             default -> {
-                // the log tells it
+                // covered by the log
             }
         }
     }

@@ -6,10 +6,10 @@ import concord.core.spi.Observer;
 import concord.core.spi.ObserverProvider;
 import java.util.List;
 
-/// Brings the events of Java Flight Recorder, which cost nothing while nobody records.
+/// Provides Java Flight Recorder events, which cost nothing unless a recording is running.
 public final class FlightProvider implements ObserverProvider {
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public FlightProvider() {}
 
     @Override

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts and times what happens to a member.
+/// Counts and times member events.
 final class EventMetrics {
 
     private static final double MILLIS = 1e-3;
 
-    /// A snapshot or a backup that was written.
+    /// A completed snapshot or backup.
     ///
-    /// @param at the log index or the revision that it holds
-    /// @param atMillis when
+    /// @param at its log index or revision
+    /// @param atMillis when it was written
     private record Written(long at, long bytes, long atMillis) {}
 
-    /// Who leads. The same member in a later term has been elected anew.
+    /// A leader and its term. Re-election of the same member counts as a change.
     private record Leader(String name, long term) {
 
         boolean isBefore(String now, long nowTerm) {
@@ -84,7 +84,7 @@ final class EventMetrics {
             case Event.DiskFull _ -> diskFull = true;
             case Event.DiskFreed _ -> diskFull = false;
             default -> {
-                // operations and the state of the member tell it
+                // covered by the operation and member metrics
             }
         }
     }

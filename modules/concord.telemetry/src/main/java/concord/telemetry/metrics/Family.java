@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// All samples of one name, while they are put together for a scrape.
+/// Collects the samples of one metric family during a scrape.
 final class Family {
 
     private final String name;
@@ -36,7 +36,7 @@ final class Family {
         return new Family(name, Collector.Type.HISTOGRAM, help, labelNames);
     }
 
-    /// Adds a number; beyond 2^53 it is not exact, as in Prometheus itself.
+    /// Adds a sample. As in Prometheus, values above 2^53 lose precision.
     Family add(long value, String... labels) {
         return add((double) value, labels);
     }
@@ -46,7 +46,7 @@ final class Family {
         return this;
     }
 
-    /// Adds what a histogram holds.
+    /// Adds the samples of a histogram.
     Family add(Histogram histogram, String... labels) {
         histogram.writeTo(this, labels);
         return this;

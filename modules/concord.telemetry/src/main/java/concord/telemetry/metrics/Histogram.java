@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/// How often something was how large, in buckets with fixed bounds.
+/// A histogram with fixed buckets.
 final class Histogram {
 
     private final long[] bounds;
@@ -12,9 +12,9 @@ final class Histogram {
     private final LongAdder[] counts;
     private final LongAdder sum = new LongAdder();
 
-    /// @param perUnit how many make one of the base unit. To multiply by a billionth instead would
-    ///   show in the bounds, whose text is a label
-    /// @param bounds the upper bounds, which belong to their buckets
+    /// @param perUnit recorded units per base unit. It is a divisor because multiplying by 1e-9
+    ///     would put rounding errors into the bucket labels
+    /// @param bounds the inclusive upper bounds
     private Histogram(double perUnit, long... bounds) {
         this.perUnit = perUnit;
         this.bounds = bounds;
@@ -22,7 +22,7 @@ final class Histogram {
                 Stream.generate(LongAdder::new).limit(bounds.length + 1L).toArray(LongAdder[]::new);
     }
 
-    /// Of times in nanoseconds, from a microsecond to ten seconds.
+    /// Returns a histogram for nanosecond durations from one microsecond to ten seconds.
     static Histogram ofNanos() {
         long micro = 1_000;
         long milli = 1_000_000;
@@ -48,7 +48,7 @@ final class Histogram {
                 10_000 * milli);
     }
 
-    /// Of numbers, from one to ten thousand.
+    /// Returns a histogram for counts from one to ten thousand.
     static Histogram ofCounts() {
         return new Histogram(1, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000);
     }

@@ -8,13 +8,13 @@ import io.prometheus.client.Collector.MetricFamilySamples;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is looked at when somebody scrapes: the store, Raft, and who watches.
+/// Store, Raft and watch metrics that are read at scrape time.
 final class MemberMetrics {
 
     private MemberMetrics() {}
 
-    /// Those of a member that is not open yet, as it waits for others or reads its log. Alerts are
-    /// about them.
+    /// Returns the metrics of a member that is still waiting for peers or replaying its log. Alerts
+    /// depend on them.
     static List<MetricFamilySamples> opening() {
         List<MetricFamilySamples> all = new ArrayList<>();
         ready(all, false);
@@ -89,7 +89,7 @@ final class MemberMetrics {
         return all;
     }
 
-    /// What has become of what was to be written down.
+    /// Adds the audit trail metrics.
     private static void addAudit(List<MetricFamilySamples> all, AuditCounts counts) {
         all.add(
                 Family.counter("concord_audit_events_total", "Events written to the audit trail.")
@@ -112,7 +112,7 @@ final class MemberMetrics {
                 counts.waiting());
     }
 
-    /// What only the leader knows.
+    /// Adds the metrics that only the leader has.
     private static void addMembers(List<MetricFamilySamples> all, Vitals vitals) {
         Family members =
                 Family.gauge(

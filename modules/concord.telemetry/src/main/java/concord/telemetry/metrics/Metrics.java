@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The metrics of one member, and of the process that it is in.
+/// The metrics of a member and its process.
 final class Metrics implements Observer, OperatorPage {
 
     private final CollectorRegistry registry = new CollectorRegistry();
@@ -64,7 +64,7 @@ final class Metrics implements Observer, OperatorPage {
         }
     }
 
-    /// What the age of the newest backup is held against.
+    /// Returns the backup interval, for comparison with the age of the latest backup.
     private static MetricFamilySamples backupInterval(Settings settings) {
         return Family.gauge(
                         "concord_backup_interval_seconds",
@@ -98,7 +98,7 @@ final class Metrics implements Observer, OperatorPage {
         return "/metrics";
     }
 
-    /// The text format of Prometheus, or OpenMetrics for whoever asks for it.
+    /// Selects OpenMetrics if the client accepts it, otherwise the Prometheus text format.
     @Override
     public String mediaType(Optional<String> accepted) {
         return TextFormat.chooseContentType(accepted.orElse(""));

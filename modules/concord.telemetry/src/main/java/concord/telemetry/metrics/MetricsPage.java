@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// The page of the metrics, on a port of its own.
+/// Serves `/metrics` on a dedicated port.
 final class MetricsPage implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord");
@@ -38,8 +38,8 @@ final class MetricsPage implements AutoCloseable {
         server.start();
     }
 
-    /// Serves the page. A member is worth more than its metrics: when the port cannot be had the
-    /// log says so, and there is no page.
+    /// Starts the server. If the port is unavailable, logs a warning and returns empty: metrics
+    /// must not keep a member from starting.
     static Optional<MetricsPage> open(String host, int port, OperatorPage metrics) {
         try {
             var server = HttpServer.create(new InetSocketAddress(host, port), 0);
@@ -58,7 +58,7 @@ final class MetricsPage implements AutoCloseable {
         }
     }
 
-    /// Where it is.
+    /// Returns the URL of the endpoint.
     String address() {
         InetSocketAddress address = server.getAddress();
         String host = address.getAddress().getHostAddress();

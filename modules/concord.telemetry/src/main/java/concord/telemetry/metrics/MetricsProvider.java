@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/// Brings the metrics, and the page that shows them.
+/// Provides the metrics and their endpoint.
 public final class MetricsProvider implements ObserverProvider {
 
-    /// `metrics.enabled`: whether there are any.
+    /// `metrics.enabled`: whether metrics are collected.
     static final Setting<Boolean> ENABLED =
             Setting.flag(
                     "metrics.enabled",
                     true,
                     "Whether the member collects metrics and exposes them to Prometheus.");
 
-    /// `metrics.host`: where to listen.
+    /// `metrics.host`: the listen address.
     static final Setting<String> HOST =
             Setting.text(
                     "metrics.host",
@@ -34,7 +34,7 @@ public final class MetricsProvider implements ObserverProvider {
                     "Listen address of /metrics when it has its own port, where no token is"
                             + " required.");
 
-    /// `metrics.port`: the port to listen on; empty for that of the HTTP server.
+    /// `metrics.port`: the listen port; empty to share the HTTP server's.
     static final Setting<OptionalInt> PORT =
             Setting.numberOr(
                     "http",
@@ -47,7 +47,7 @@ public final class MetricsProvider implements ObserverProvider {
                             + " serves it on http.port, with that port's TLS and, if auth.enabled"
                             + " is on, token authentication.");
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public MetricsProvider() {}
 
     @Override
@@ -62,7 +62,7 @@ public final class MetricsProvider implements ObserverProvider {
                 : _ -> {};
     }
 
-    /// Metrics with a page, which is there as long as the member.
+    /// Metrics with an endpoint that closes with the member.
     private static final class Shown implements Observer {
         private final Metrics metrics;
         private final Optional<OperatorPage> elsewhere;

@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts every operation and times them. Of the application's own reads of one key, which take a
-/// hundred nanoseconds, one in [#SAMPLED] a thread is timed: two looks at the clock would cost a
-/// third of them. Those that come over a network, or ask a majority, are all timed.
+/// Counts and times operations. An embedded single-key read takes about 100 ns, and two clock reads
+/// would add a third to that, so each thread times only one in [#SAMPLED]. Remote reads and quorum
+/// reads are always timed.
 final class OperationMetrics implements OperationObserver {
 
-    /// How many reads of one key there are to one that is timed; a power of two. What is done for
-    /// one takes as long as several reads.
+    /// The sampling interval of single-key reads; a power of two. Recording a sample costs as much
+    /// as several reads.
     static final int SAMPLED = 1024;
 
     private static final String[] LABELS = {"operation", "consistency", "result"};
 
-    /// By kind and level, those without a level last.
+    /// Indexed by operation kind and consistency level, with "no level" last.
     private final Series[] series;
 
-    /// Logins that were refused without a look, after too many attempts.
+    /// Logins rejected by the rate limiter before the token was checked.
     private final LongAdder slowed = new LongAdder();
 
     OperationMetrics() {
@@ -55,14 +55,14 @@ final class OperationMetrics implements OperationObserver {
         return level.ordinal();
     }
 
-    /// What is known of the operations of one kind and one level.
+    /// The metrics of one operation kind at one consistency level.
     private static final class Series implements Observation {
 
         final OperationKind kind;
         final String consistency;
         final LongAdder succeeded = new LongAdder();
 
-        /// Reads of one key, which are counted when they begin.
+        /// Single-key reads, which are counted when they start.
         final ReadCounter begun = new ReadCounter();
 
         final boolean isCountedBefore;
@@ -77,11 +77,12 @@ final class OperationMetrics implements OperationObserver {
             this.consistency = consistency;
         }
 
-        /// What [#succeeded] told last.
+        /// The last result of [#succeeded].
         private long told;
 
-        /// How many have succeeded. A read under way counts already; if it fails in the end, the
-        /// number stands still until as many have succeeded, since it must never go back.
+        /// Returns the number of successes. A read in flight already counts as one. If it then
+        /// fails, the value holds until later successes catch up, because a counter must never
+        /// decrease.
         synchronized long succeeded() {
             long failed = begunAndFailed.sum(); // first: a read is begun before it fails
             told = Math.max(told, succeeded.sum() + begun.sum() - failed);
@@ -110,7 +111,7 @@ final class OperationMetrics implements OperationObserver {
         }
     }
 
-    /// Operations that have failed with one code.
+    /// The failures with one error code.
     private static final class Failures {
         final LongAdder count = new LongAdder();
         final Histogram after = Histogram.ofNanos();
@@ -152,7 +153,8 @@ final class OperationMetrics implements OperationObserver {
                 : of;
     }
 
-    /// A caller with a valid token that calls too often is known.
+    /// Records an unauthenticated call. Rate-limited callers with a valid token are not counted
+    /// here.
     private void endedForStranger(Series logins, OperationEnd end) {
         logins.ended(end);
         if (end.failure().equals(Optional.of(ErrorCode.OVERLOADED))) {
@@ -195,7 +197,7 @@ final class OperationMetrics implements OperationObserver {
                     case UNAUTHORIZED -> unauthorized += count;
                     case FORBIDDEN -> forbidden += count;
                     default -> {
-                        // nothing to do with who calls
+                        // not an authentication or authorization failure
                     }
                 }
             }

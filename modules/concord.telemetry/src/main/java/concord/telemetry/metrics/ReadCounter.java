@@ -4,29 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// Counts what takes a hundred nanoseconds, exactly. An atomic increment takes ten, which is too
-/// much: so every platform thread has a number of its own, that nobody else writes. Virtual threads
-/// may be a million, and are seldom in such a hurry: they share a [StripedCounter].
+/// An exact counter for operations of about 100 ns, where a 10 ns atomic increment is too costly.
+/// Each platform thread has its own single-writer cell. Virtual threads, which can number a million
+/// and are rarely as latency-sensitive, share a [StripedCounter].
 final class ReadCounter {
 
-    /// In an array that keeps its cache lines for itself.
+    /// Pads each cell to avoid false sharing.
     private static final int LENGTH = 32;
 
     private static final int AT = 16;
 
-    /// The number of a thread.
+    /// The count of one thread.
     private record Cell(Thread thread, AtomicLongArray number) {}
 
     private final ThreadLocal<AtomicLongArray> own = ThreadLocal.withInitial(this::register);
     private final StripedCounter shared = new StripedCounter();
     private final List<Cell> cells = new ArrayList<>();
 
-    /// What threads had counted that have ended.
+    /// The total of terminated threads.
     private long left;
 
-    /// Counts one.
+    /// Increments the counter.
     ///
-    /// @return how many there were before, in the part of the counter that this thread counts in
+    /// @return the previous value of this thread's cell or stripe
     long next() {
         if (Thread.currentThread().isVirtual()) {
             return shared.next();

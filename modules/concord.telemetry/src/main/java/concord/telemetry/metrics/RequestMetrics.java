@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts requests by their routes.
+/// Counts requests by route.
 final class RequestMetrics implements RequestObserver {
 
     private record Answered(Entrance entrance, String method, String route, String status) {}

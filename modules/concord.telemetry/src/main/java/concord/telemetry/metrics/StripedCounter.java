@@ -2,22 +2,22 @@ package concord.telemetry.metrics;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// Counts from many threads, exactly and without their waiting for each other: each thread has a
-/// stripe, in cache lines of its own, that it shares with few others.
+/// An exact counter with low contention. Threads are spread over stripes, each on its own cache
+/// lines.
 final class StripedCounter {
 
     private static final int STRIPES = 16;
 
-    /// Longs of two cache lines: processors fetch the neighbour too.
+    /// Two cache lines of longs, because processors prefetch the adjacent line.
     private static final int STEP = 16;
 
     private final AtomicLongArray stripes = new AtomicLongArray((STRIPES + 1) * STEP);
 
-    /// Counts one.
+    /// Increments the counter.
     ///
-    /// @return how many there were before in the stripe of this thread
+    /// @return the previous value of this thread's stripe
     long next() {
-        // The first stripe keeps away from the length of the array, which every access reads.
+        // The first stripe avoids the cache line of the array length, which every access reads.
         int thread = (int) Thread.currentThread().threadId() & STRIPES - 1;
         return stripes.getAndIncrement(thread * STEP + STEP);
     }

@@ -1,3 +1,3 @@
-/// Metrics for Prometheus: what is counted and timed while it happens, what is looked at when
-/// somebody scrapes, and the page that shows it.
+/// Prometheus metrics: counters and histograms recorded as events occur, gauges read at scrape
+/// time, and the endpoint that serves them.
 package concord.telemetry.metrics;

@@ -2,9 +2,9 @@ package concord.telemetry.tracing;
 
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Decides whether something begins a trace.
+/// Decides at random whether to start a trace.
 ///
-/// @param ratio how often it does, from 0 to 1
+/// @param ratio the probability, from 0 to 1
 record Coin(double ratio) {
 
     boolean toss() {

@@ -8,18 +8,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Where spans go and under which name: what the settings say and, where one has its default, the
-/// variables that everything with OpenTelemetry reads.
+/// The exporter configuration. Settings left at their defaults fall back to the standard
+/// OpenTelemetry environment variables.
 ///
-/// @param url where they are posted
-/// @param headers what is sent with them, such as the key of a hosted service
-/// @param serviceName what the member is called
+/// @param url the URL that spans are posted to
+/// @param headers additional headers, such as the API key of a hosted service
+/// @param serviceName the service name of the member
 record Collector(String url, Map<String, String> headers, String serviceName) {
 
     private static final String PREFIX = "OTEL_EXPORTER_OTLP_";
     private static final String PATH = "v1/traces";
 
-    /// @param variables those of the environment
+    /// @param variables the environment variables
     static Collector of(Settings settings, Map<String, String> variables) {
         return new Collector(
                 url(settings, variables),
@@ -46,7 +46,7 @@ record Collector(String url, Map<String, String> headers, String serviceName) {
         return variable.isEmpty() || !value.equals(setting.defaultValue()) ? value : variable;
     }
 
-    /// The first variable that has something in it.
+    /// Returns the first non-empty variable.
     private static String given(Map<String, String> variables, String... names) {
         for (String name : names) {
             String value = variables.getOrDefault(name, "").strip();
@@ -57,8 +57,8 @@ record Collector(String url, Map<String, String> headers, String serviceName) {
         return "";
     }
 
-    /// Those of a text such as `api-key=abc,tenant=a%20b`. What is no pair is left out, as the
-    /// specification says.
+    /// Parses a list such as `api-key=abc,tenant=a%20b`. Malformed pairs are skipped, as the
+    /// specification requires.
     private static Map<String, String> headers(String text) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String pair : text.split(",", -1)) {

@@ -8,15 +8,14 @@ import concord.opentelemetry.api.trace.TraceState;
 import concord.opentelemetry.api.trace.TraceStateBuilder;
 import concord.opentelemetry.context.Context;
 
-/// Core's contexts as those of OpenTelemetry, and back.
+/// Converts between Concord and OpenTelemetry trace contexts.
 final class Contexts {
 
     private static final int STATE_MAX = 512;
 
     private Contexts() {}
 
-    /// What a span is made in that belongs to something sampled; with no parent where there is
-    /// none.
+    /// Returns the parent context for a sampled span, or the root context if there is no parent.
     static Context parent(TraceContext trace) {
         return trace.isPresent()
                 ? Context.root()
@@ -30,7 +29,7 @@ final class Contexts {
                 : Context.root();
     }
 
-    /// What belongs to a span; vendors' part is that of its parent.
+    /// Returns the context of a span, with its parent's `tracestate`.
     static TraceContext of(Span span, TraceContext parent) {
         SpanContext context = span.getSpanContext();
         return new TraceContext(
@@ -38,7 +37,7 @@ final class Contexts {
                 parent.tracestate());
     }
 
-    /// What is not well formed is left out (W3C Trace Context, §3.3.1.4).
+    /// Parses `tracestate`, skipping malformed members (W3C Trace Context, §3.3.1.4).
     private static TraceState state(String text) {
         if (text.isEmpty() || text.length() > STATE_MAX) {
             return TraceState.getDefault();

@@ -19,14 +19,14 @@ import concord.opentelemetry.api.trace.StatusCode;
 import concord.opentelemetry.api.trace.Tracer;
 import java.util.HexFormat;
 
-/// A span for each operation, by OpenTelemetry's conventions for databases. Within a request it is
-/// recorded when the request is. The application around an embedded member has its operations
-/// recorded in the trace that it works in; where it works in none, a write may begin one. A read
-/// does not: a span takes many times as long as a read.
+/// Creates operation spans that follow the OpenTelemetry database conventions. An operation
+/// inherits the sampling decision of its request, or of the embedding application's trace. Outside
+/// a trace, a write may start one; a read never does, because a span costs many times as much as
+/// the read.
 ///
-/// @param coin decides for writes that belong to no trace
-/// @param cluster the name of the cluster
-/// @param keys whether keys are told
+/// @param coin samples writes outside a trace
+/// @param cluster the cluster name
+/// @param keys whether spans include keys
 record OperationSpans(Tracer tracer, Coin coin, String cluster, boolean keys)
         implements OperationObserver {
 
@@ -84,7 +84,7 @@ record OperationSpans(Tracer tracer, Coin coin, String cluster, boolean keys)
                 && coin.toss();
     }
 
-    /// A key that is no text is told in hexadecimal.
+    /// Formats a key as text, or as hexadecimal if it is binary.
     private static String text(Key key) {
         return key.text().orElseGet(() -> HexFormat.of().formatHex(key.bytes()));
     }
@@ -106,7 +106,7 @@ record OperationSpans(Tracer tracer, Coin coin, String cluster, boolean keys)
             span.end();
         }
 
-        /// Whether it is more than an answer that callers expect.
+        /// Whether the code is an error rather than an expected outcome.
         private static boolean isError(ErrorCode code) {
             return code != ErrorCode.NOT_FOUND && code != ErrorCode.CONDITION_FAILED;
         }

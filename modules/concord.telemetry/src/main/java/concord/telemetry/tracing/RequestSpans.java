@@ -12,11 +12,11 @@ import concord.opentelemetry.api.trace.Tracer;
 import java.net.InetSocketAddress;
 import java.util.Set;
 
-/// A span of a server for each request, named by its route, by OpenTelemetry's conventions for HTTP
-/// and for RPC. Its path is told as the route has it, for it has the key in it.
+/// Creates a server span per request, following the OpenTelemetry HTTP and RPC conventions. Spans
+/// use the route template as name and path, because the actual path contains the key.
 ///
-/// @param coin decides for requests that belong to no trace
-/// @param scheme what clients speak: `http` or `https`
+/// @param coin samples requests outside a trace
+/// @param scheme `http` or `https`
 record RequestSpans(Tracer tracer, Coin coin, String scheme) implements RequestObserver {
 
     private static final AttributeKey<String> METHOD =
@@ -38,7 +38,7 @@ record RequestSpans(Tracer tracer, Coin coin, String scheme) implements RequestO
     private static final String OTHER = "_OTHER";
     private static final int SERVER_ERRORS = 500;
 
-    /// The statuses of gRPC that are a server's fault.
+    /// The gRPC statuses that indicate a server error.
     private static final Set<String> RPC_ERRORS =
             Set.of(
                     "UNKNOWN",

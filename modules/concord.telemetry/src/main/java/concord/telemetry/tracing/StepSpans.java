@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/// A span for each step of the engine, of which it hears when the step is over.
+/// Creates a span for each engine step after the step has finished.
 record StepSpans(Tracer tracer) {
 
     private static final AttributeKey<String> NODE = AttributeKey.stringKey("concord.node");

@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// The traces of one member: what sees its requests and its operations, and hears of the engine's
-/// steps. Spans wait in a bounded queue and are sent in batches, on a thread of their own; what
-/// finds no room is dropped, and no request waits for it.
+/// Traces the requests, operations and engine steps of a member. A background thread exports spans
+/// in batches from a bounded queue. When the queue is full, spans are dropped; requests never
+/// block.
 ///
-/// Whether something is recorded is decided where it begins, and never by the SDK: a request that
-/// is not gets no span, and costs a random number.
+/// Sampling is decided at the entry point, not by the SDK, so an unsampled request creates no span
+/// and costs one random number.
 final class Tracing implements Observer {
 
     private static final Duration SEND_INTERVAL = Duration.ofSeconds(1);
@@ -68,7 +68,7 @@ final class Tracing implements Observer {
                         .build());
     }
 
-    /// The server has its settings for TLS in a module that may not be there.
+    /// Returns the URL scheme. The TLS settings belong to a module that may be absent.
     private static String scheme(Settings settings) {
         return Settings.known().stream()
                         .filter(setting -> setting.name().equals("tls.cert"))
@@ -107,7 +107,7 @@ final class Tracing implements Observer {
         }
     }
 
-    /// Sends what is left, as far as that goes in a moment.
+    /// Flushes pending spans, with a short timeout.
     @Override
     public void close() {
         var _ = provider.shutdown().join(CLOSE_LIMIT_MILLIS, TimeUnit.MILLISECONDS);

@@ -7,10 +7,10 @@ import concord.core.spi.ObserverProvider;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Brings traces, and their settings.
+/// Provides tracing and its settings.
 public final class TracingProvider implements ObserverProvider {
 
-    /// `tracing.enabled`: whether there are traces.
+    /// `tracing.enabled`: whether spans are recorded.
     public static final Setting<Boolean> ENABLED =
             Setting.flag(
                     "tracing.enabled",
@@ -27,7 +27,7 @@ public final class TracingProvider implements ObserverProvider {
                     "Endpoint that spans are exported to, as OTLP/HTTP with protobuf. If unset,"
                             + " OTEL_EXPORTER_OTLP_ENDPOINT applies.");
 
-    /// `tracing.sampling`: which part of what belongs to no trace yet begins one.
+    /// `tracing.sampling`: the sampling ratio for requests without a parent trace.
     public static final Setting<String> SAMPLING =
             Setting.text(
                     "tracing.sampling",
@@ -37,7 +37,7 @@ public final class TracingProvider implements ObserverProvider {
                     "Sampling ratio for requests without a parent trace. Other requests follow"
                             + " their parent's sampling decision.");
 
-    /// `tracing.service-name`: what the member is called in traces.
+    /// `tracing.service-name`: the service name in traces.
     public static final Setting<String> SERVICE_NAME =
             Setting.text(
                     "tracing.service-name",
@@ -46,11 +46,11 @@ public final class TracingProvider implements ObserverProvider {
                     "1 to 255 characters",
                     "The service.name of spans; their service.instance.id is node.id.");
 
-    /// `tracing.keys`: whether spans name keys.
+    /// `tracing.keys`: whether spans include keys.
     public static final Setting<Boolean> KEYS =
             Setting.flag("tracing.keys", false, "Whether spans include the keys of operations.");
 
-    /// Made by the service loader.
+    /// Called by the service loader.
     public TracingProvider() {}
 
     @Override

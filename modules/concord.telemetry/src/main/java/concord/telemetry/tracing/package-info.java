@@ -1,3 +1,2 @@
-/// Traces: spans of OpenTelemetry for requests, operations and what the engine does for them, sent
-/// as OTLP over HTTP.
+/// OpenTelemetry spans for requests, operations and engine steps, exported as OTLP over HTTP.
 package concord.telemetry.tracing;

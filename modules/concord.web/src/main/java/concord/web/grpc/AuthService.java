@@ -31,7 +31,7 @@ import concord.web.grpc.wire.RefusalException;
 import java.time.Duration;
 import java.util.List;
 
-/// Tokens and roles.
+/// The gRPC service for tokens and roles.
 final class AuthService {
 
     private final Members members;

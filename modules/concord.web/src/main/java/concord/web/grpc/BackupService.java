@@ -29,14 +29,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Backups: made, listed, checked, restored, deleted.
+/// The gRPC service for backup and restore.
 final class BackupService {
 
     private static final int PIECE_BYTES = 64 << 10;
 
     private final Members members;
 
-    /// The files that are coming in.
+    /// The uploads in progress.
     private final Map<Call, Upload<?>> uploads = new ConcurrentHashMap<>();
 
     BackupService(Members members) {
@@ -132,7 +132,7 @@ final class BackupService {
         return new ConcordException.InvalidRequest("the request is empty; set name, piece or end");
     }
 
-    /// The upload of a call, which is broken off when the call ends before it does.
+    /// Returns the call's upload, which is aborted if the call ends first.
     @SuppressWarnings("unchecked") // a call has one method, which makes one kind of them
     private <R> Upload<R> upload(Call call, Function<InputStream, R> work) {
         return (Upload<R>)

@@ -19,7 +19,7 @@ import concord.web.grpc.wire.Call;
 import concord.web.grpc.wire.Method;
 import java.util.List;
 
-/// The members of the cluster: who they are, and who leads.
+/// The gRPC service for cluster membership and leadership.
 final class ClusterService {
 
     private final Members members;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All that can be called.
+/// Assembles the methods of all gRPC services.
 public final class GrpcServices {
 
     private static final List<FileDescriptor> FILES =
@@ -36,27 +36,27 @@ public final class GrpcServices {
                     HealthProto.getDescriptor(),
                     ServerReflectionProto.getDescriptor());
 
-    /// How long a watch brings nothing before its client hears how far it is. History is kept for
-    /// longer than that, so one that was cut goes on.
+    /// The idle time before a watch sends a progress message. It is shorter than the history
+    /// retention, so a disconnected watch can resume.
     private static final Duration QUIET = Duration.ofSeconds(10);
 
-    /// How many watches there may be. One that waits takes as much as a connection, and all of them
-    /// may take half as much as those.
+    /// The maximum number of watches. An idle watch uses as much memory as a connection, and
+    /// watches get half of the connections' budget.
     private static final int WATCHES_MAX = Crowd.limit(Integer.MAX_VALUE, false) / 2;
 
     private GrpcServices() {}
 
-    /// The methods of all services over a member.
+    /// Returns the methods of all services for a member.
     public static List<Method<?, ?>> methods(Concord concord) {
         return methods(concord, QUIET, WATCHES_MAX);
     }
 
-    /// The same, whose watches tell how far they are after another time.
+    /// Returns the methods, with a custom watch progress interval.
     public static List<Method<?, ?>> methods(Concord concord, Duration quiet) {
         return methods(concord, quiet, WATCHES_MAX);
     }
 
-    /// The same, of whose watches there may be so many.
+    /// Returns the methods, with a custom watch progress interval and watch limit.
     public static List<Method<?, ?>> methods(Concord concord, Duration quiet, int watchesMax) {
         Members members = new Members(concord);
         var names =

@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The standard protocol of health: whether the member serves, as `/health/ready` says it. Asks for
-/// no token, like that.
+/// The standard gRPC health service. Like `/health/ready`, it reports readiness and needs no token.
 final class HealthService {
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
@@ -23,7 +22,7 @@ final class HealthService {
     private final Concord concord;
     private final Set<String> services;
 
-    /// @param services the names of those that there are; the empty one is the server itself
+    /// @param services the known service names; the empty name means the whole server
     HealthService(Concord concord, Set<String> services) {
         this.concord = concord;
         this.services = services;

@@ -23,7 +23,7 @@ import concord.web.http.ExpiringStream;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Secondary indexes.
+/// The gRPC service for secondary indexes.
 final class IndexService {
 
     private final Members members;
@@ -79,7 +79,7 @@ final class IndexService {
         Value to = request.hasRange() ? Value.json(request.getRange().getTo()) : from;
         Store store = members.store(call, request.getConsistency());
         long revision = request.hasRevision() ? request.getRevision() : newest(store);
-        // The newest has waited for what the call wants to see.
+        // Reading the latest revision has already passed the read barrier.
         Store waited = request.hasRevision() ? store : store.reading(Consistency.EVENTUAL);
         Parts parts =
                 new Parts(
@@ -110,7 +110,7 @@ final class IndexService {
                         .build());
     }
 
-    /// The revision that a look-up shows. Whoever may look an index up may read all keys.
+    /// Returns the revision for a lookup. A caller allowed to use an index may read all keys.
     private static long newest(Store store) {
         return store.list(Range.all().withoutValues().limit(1)).revision();
     }

@@ -25,7 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Leases: granted, kept alive, revoked.
+/// The gRPC service for leases.
 final class LeaseService {
 
     private final Members members;
@@ -50,7 +50,7 @@ final class LeaseService {
         return GrantResponse.newBuilder().setLease(Leases.message(lease, store.now())).build();
     }
 
-    /// A lease that is gone is an answer, not the end of a stream that keeps others alive.
+    /// Renews a lease. A missing lease does not fail the stream, which may be renewing others.
     private void keepAlive(
             Call call, KeepAliveRequest request, Consumer<KeepAliveResponse> answers) {
         Store store = members.store(call);
@@ -59,7 +59,7 @@ final class LeaseService {
             Lease lease = store.leases().keepAlive(request.getId());
             response.setLease(Leases.message(lease, store.now()));
         } catch (ConcordException.NotFound e) {
-            // said by what the response does not have
+            // reported by leaving the lease unset
         }
         answers.accept(response.build());
     }

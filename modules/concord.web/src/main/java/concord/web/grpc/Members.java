@@ -8,8 +8,8 @@ import concord.proto.Names;
 import concord.proto.v1.Consistency;
 import concord.web.grpc.wire.Call;
 
-/// What a call asks of the member, whatever it is: how fresh, how long, and for whom. The one place
-/// where a call gets a store from.
+/// Applies a call's identity, deadline and consistency to the member. Services obtain their store
+/// only through this class.
 final class Members {
 
     private final Concord concord;
@@ -18,25 +18,25 @@ final class Members {
         this.concord = concord;
     }
 
-    /// The member as the caller may use it.
+    /// Returns the caller's view of the member.
     Access access(Call call) {
         call.check();
         return concord.admit(call.token(), call.arrival());
     }
 
-    /// The store, whose operations may take as long as the call.
+    /// Returns the store, with the call's deadline as its timeout.
     Store store(Call call) {
         Store store = access(call).store();
         return call.remaining().map(store::timeout).orElse(store);
     }
 
-    /// The store, whose reads are as fresh as the call wants them.
+    /// Returns the store, with the call's deadline and the given read consistency.
     Store store(Call call, Consistency consistency) {
         Store store = store(call);
         return Names.consistency(consistency).map(store::reading).orElse(store);
     }
 
-    /// The members of the cluster.
+    /// Returns the cluster membership API.
     Cluster cluster(Call call) {
         return access(call).cluster();
     }

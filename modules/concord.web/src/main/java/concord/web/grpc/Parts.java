@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Gathers entries into messages that are large enough to be worth one, and small enough for every
-/// client: gRPC takes 4 MiB unless it is told otherwise. A value that is larger comes alone.
+/// Batches entries into messages large enough to be efficient, but below gRPC's default receive
+/// limit of 4 MiB. An oversized value gets its own message.
 final class Parts {
 
     private static final int ENOUGH_BYTES = 64 << 10;
@@ -17,14 +17,14 @@ final class Parts {
     private List<concord.proto.v1.Entry> gathered = new ArrayList<>();
     private int bytes;
 
-    /// @param full takes what has been gathered
+    /// @param full receives each full batch
     Parts(boolean keysOnly, Consumer<List<concord.proto.v1.Entry>> full) {
         this.keysOnly = keysOnly;
         this.full = full;
     }
 
-    /// Adds an entry. What is full goes out before it, so that there is always something left for
-    /// the last message.
+    /// Adds an entry. A full batch is sent first, so the last message always has something left to
+    /// carry.
     void add(Entry entry) {
         var message = Entries.message(entry, keysOnly);
         int size = message.getSerializedSize();
@@ -35,7 +35,7 @@ final class Parts {
         bytes += size;
     }
 
-    /// What has not gone out.
+    /// Returns the entries not yet sent.
     List<concord.proto.v1.Entry> rest() {
         List<concord.proto.v1.Entry> rest = gathered;
         gathered = new ArrayList<>();

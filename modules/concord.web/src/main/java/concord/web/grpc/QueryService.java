@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What a query finds: its entries, their number, how they are found, and their end.
+/// The gRPC service to run, count, explain and delete by queries.
 final class QueryService {
 
-    /// Up to so many entries are found at once; more, one by one.
+    /// The most entries fetched at once; further entries are streamed.
     private static final int LARGEST_PAGE = 10_000;
 
     private final Members members;
@@ -44,9 +44,8 @@ final class QueryService {
                 Method.single(QueryGrpc.getExplainMethod(), this::explain));
     }
 
-    /// What a page holds is found at once and tells the revision; the rest is of that revision, and
-    /// found as it is sent. When history forgets the revision in between, the call ends with
-    /// `COMPACTED`.
+    /// Fetches the first page, which fixes the revision, and streams the rest at that revision. The
+    /// call fails with `COMPACTED` if the revision is compacted in between.
     private void find(Call call, QueryRequest request, Consumer<QueryResponse> answers) {
         Query query = Ranges.query(request);
         int limit = query.limit().orElse(Integer.MAX_VALUE);
@@ -66,7 +65,7 @@ final class QueryService {
         Optional<Key> next = page.next();
         int left = limit - page.entries().size();
         if (next.isPresent() && left > 0) {
-            // One more than is asked for shows whether something follows.
+            // One extra entry shows whether more follow.
             Query wider = query.after(next.get()).offset(0).at(revision).limit(left + 1);
             next = rest(call, store.reading(Consistency.EVENTUAL), wider, left, parts);
         }
@@ -75,7 +74,7 @@ final class QueryService {
         answers.accept(last.build());
     }
 
-    /// @return the last key, when something follows
+    /// @return the last key sent, if more entries follow
     private static Optional<Key> rest(Call call, Store store, Query wider, int left, Parts parts) {
         try (ExpiringStream<Entry> entries = new ExpiringStream<>(store.stream(wider))) {
             Entry entry = null;

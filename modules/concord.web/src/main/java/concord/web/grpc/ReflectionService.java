@@ -21,11 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The standard protocol of reflection: tells tools such as grpcurl what can be called, so that
-/// they need no files.
+/// The standard gRPC reflection service, which lets tools such as grpcurl work without proto files.
 final class ReflectionService {
 
-    /// What the same method was called first, and is still by tools such as grpc_cli and Evans.
+    /// The v1alpha name of the method, still used by tools such as grpc_cli and Evans.
     private static final String FIRST_NAME =
             "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
 
@@ -33,7 +32,7 @@ final class ReflectionService {
     private final Map<String, FileDescriptor> symbols = new TreeMap<>();
     private final Set<String> services = new LinkedHashSet<>();
 
-    /// @param described the files of the services that can be called
+    /// @param described the file descriptors of the services
     ReflectionService(List<FileDescriptor> described) {
         described.forEach(this::add);
     }
@@ -97,7 +96,7 @@ final class ReflectionService {
         return list.build();
     }
 
-    /// A file, and what it needs before it.
+    /// Adds a file and its dependencies to the response.
     private static void file(
             ServerReflectionResponse.Builder response,
             Map<String, FileDescriptor> known,

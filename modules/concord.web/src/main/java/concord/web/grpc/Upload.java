@@ -12,10 +12,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// A file that comes in the messages of a call, read as a stream by a thread of its own. A few
-/// messages are held at most: who sends more waits.
+/// Turns uploaded chunks into an input stream that a separate thread consumes. Only a few chunks
+/// are buffered; beyond that the sender blocks.
 ///
-/// @param <R> what is made of the file
+/// @param <R> the result of processing the file
 final class Upload<R> implements AutoCloseable {
 
     private static final int PIECES = 4;
@@ -40,18 +40,18 @@ final class Upload<R> implements AutoCloseable {
                         });
     }
 
-    /// Hands a piece over.
+    /// Passes a chunk to the reader.
     ///
-    /// @throws ConcordException when the reader has failed
+    /// @throws ConcordException if the reader has failed
     void add(ByteString piece) {
         if (!piece.isEmpty()) {
             put(piece);
         }
     }
 
-    /// Waits for what is made of the file.
+    /// Marks the end of the file and waits for the result.
     ///
-    /// @throws ConcordException when the reader has failed
+    /// @throws ConcordException if the reader has failed
     R end() {
         put(ByteString.EMPTY);
         return result();
@@ -82,14 +82,14 @@ final class Upload<R> implements AutoCloseable {
         }
     }
 
-    /// Breaks the file off, if it has not come to its end.
+    /// Aborts the upload if it is incomplete.
     @Override
     public void close() {
         broken = true;
         reader.interrupt();
     }
 
-    /// The pieces, until an empty one.
+    /// Reads chunks until an empty one marks the end.
     private final class Pieces extends InputStream {
         private InputStream piece = InputStream.nullInputStream();
         private boolean ended;

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/// Changes as they happen. A client that reads slowly is waited for: its watch stands in the
-/// history, and nothing is gathered for it.
+/// The gRPC watch service. Nothing is buffered for a slow client: its watch keeps a position in the
+/// history.
 final class WatchService {
 
     private static final int ENOUGH_BYTES = 64 << 10;
@@ -34,8 +34,8 @@ final class WatchService {
     private final int openMax;
     private final AtomicInteger open = new AtomicInteger();
 
-    /// @param quiet how long nothing comes before a client hears how far its watch is
-    /// @param openMax how many watches there may be: one connection carries thousands
+    /// @param quiet the idle time before a progress message
+    /// @param openMax the maximum number of watches; one connection can carry thousands
     WatchService(Members members, Duration quiet, int openMax) {
         this.members = members;
         this.quiet = quiet;
@@ -93,7 +93,7 @@ final class WatchService {
         }
     }
 
-    /// Nothing, but up to which revision there is nothing more to come.
+    /// Returns a progress message: all events up to the revision have been delivered.
     private static WatchResponse passed(long revision) {
         return WatchResponse.newBuilder().setRevision(revision).setComplete(true).build();
     }
@@ -118,7 +118,7 @@ final class WatchService {
         return types;
     }
 
-    /// Sends what a revision changed, in as many messages as it takes.
+    /// Sends the changes of a revision, split into several messages if necessary.
     private static void send(
             Changes changes, int known, boolean omitPrevious, Consumer<WatchResponse> answers) {
         List<Change> all = changes.changes();

@@ -1,2 +1,2 @@
-/// The way in over gRPC: the services of `concord.v1` over a store.
+/// The gRPC services of `concord.v1`.
 package concord.web.grpc;

@@ -11,21 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What goes back to the client.
+/// An HTTP response.
 ///
-/// No cache may keep it unless it says so itself (RFC 9111, §5.2.2). A cache may otherwise choose
-/// how long it gives an old value to everybody, and to callers without a token what another was
-/// allowed to see.
+/// Responses forbid caching by default (RFC 9111, §5.2.2). Otherwise a cache could serve stale
+/// values for as long as it chose, or give protected data to callers without a token.
 ///
 /// @param status the HTTP status
-/// @param headers the headers, `Content-Type` and `Cache-Control` among them
-/// @param body what is sent behind them
+/// @param headers the headers, including `Content-Type` and `Cache-Control`
+/// @param body the body
 public record Answer(Status status, List<Header> headers, Body body) {
 
     private static final Header NOT_TO_BE_STORED =
             HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
 
-    /// Has nginx pass on what has come, and not gather it to the end.
+    /// Disables response buffering in nginx.
     private static final Header AT_ONCE = HeaderValues.createCached("X-Accel-Buffering", "no");
 
     private static final long LARGE_BYTES = 256 << 10;
@@ -35,7 +34,7 @@ public record Answer(Status status, List<Header> headers, Body body) {
     private static final Header BYTES =
             HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/octet-stream");
 
-    /// Adds what caches have to know.
+    /// Adds the default cache headers.
     public Answer {
         if (!has(headers, HeaderNames.CACHE_CONTROL)) {
             headers = with(headers, NOT_TO_BE_STORED);
@@ -51,7 +50,7 @@ public record Answer(Status status, List<Header> headers, Body body) {
         return false;
     }
 
-    /// The headers with one more, in the place of one that has its name.
+    /// Adds a header, replacing any with the same name.
     private static List<Header> with(List<Header> headers, Header another) {
         List<Header> all = new ArrayList<>(headers.size() + 1);
         for (Header header : headers) {
@@ -70,16 +69,16 @@ public record Answer(Status status, List<Header> headers, Body body) {
         return json(Status.OK_200, List.of(), ok -> success(ok, data));
     }
 
-    /// The same, sent while it is made when that saves memory.
+    /// Returns a success envelope, streamed if that saves memory.
     ///
-    /// @param bytes about how long it becomes
+    /// @param bytes the estimated size
     public static Answer ok(long bytes, Consumer<JsonOutput> data) {
         return bytes > LARGE_BYTES ? streamed(() -> {}, data) : ok(data);
     }
 
-    /// `{"status":"ok","data":{…}}`, sent while it is made, however long it is.
+    /// Returns a streamed `{"status":"ok","data":{…}}` of any length.
     ///
-    /// @param source what is read for it; closed when everything is sent, or cannot be
+    /// @param source closed when sending completes or fails
     /// @param data writes the fields of `data`
     public static Answer streamed(AutoCloseable source, Consumer<JsonOutput> data) {
         return new Answer(
@@ -89,11 +88,11 @@ public record Answer(Status status, List<Header> headers, Body body) {
                         source, out -> JsonOutput.write(out, ok -> success(ok, data)), true));
     }
 
-    /// Something else than JSON, sent while it is made.
+    /// Returns a streamed response of another media type.
     ///
-    /// @param type its media type
-    /// @param source what is read for it; closed when everything is sent, or cannot be
-    /// @param writer writes all of it; each flush sends what is there
+    /// @param type the media type
+    /// @param source closed when sending completes or fails
+    /// @param writer writes the body; each flush sends the buffered bytes
     public static Answer streamed(String type, AutoCloseable source, Body.Writer writer) {
         return new Answer(
                 Status.OK_200,
@@ -101,12 +100,12 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 new Body.Streamed(source, writer, false));
     }
 
-    /// What happens, for as long as the client stays.
+    /// Returns an open-ended event stream.
     ///
-    /// @param type its media type
-    /// @param source where it comes from; closed when the client has gone, or nothing more comes
-    /// @param greeting is sent at once
-    /// @param writer writes what follows; each flush sends what is there
+    /// @param type the media type
+    /// @param source closed when the client disconnects or the stream ends
+    /// @param greeting sent immediately
+    /// @param writer writes the events; each flush sends the buffered bytes
     public static Answer live(
             String type, AutoCloseable source, String greeting, Body.Writer writer) {
         return new Answer(
@@ -115,14 +114,14 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 new Body.Live(source, greeting, writer));
     }
 
-    /// Bytes as they are.
+    /// Returns a binary response.
     public static Answer bytes(ByteBuffer bytes) {
         return new Answer(Status.OK_200, List.of(BYTES), new Body.Whole(List.of(bytes), false));
     }
 
-    /// A text that is there already.
+    /// Returns an in-memory text response.
     ///
-    /// @param type its media type
+    /// @param type the media type
     public static Answer text(String type, ByteBuffer utf8) {
         return new Answer(
                 Status.OK_200,
@@ -130,7 +129,7 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 new Body.Whole(List.of(utf8), true));
     }
 
-    /// Nothing but a status: what the client has is still right.
+    /// Returns `304 Not Modified`.
     public static Answer notModified() {
         return new Answer(Status.NOT_MODIFIED_304, List.of(), new Body.Whole(List.of(), false));
     }
@@ -161,17 +160,17 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 status, with(headers, JSON), new Body.Whole(JsonOutput.write(envelope), true));
     }
 
-    /// The same answer with one more header, in the place of one that has its name.
+    /// Returns a copy with this header added or replaced.
     public Answer with(Header header) {
         return new Answer(status, with(headers, header), body);
     }
 
-    /// The same answer, after which the connection ends.
+    /// Returns a copy that closes the connection.
     Answer asLast() {
         return isLast() ? this : with(HeaderValues.CONNECTION_CLOSE);
     }
 
-    /// The same answer, after which the connection goes on for others.
+    /// Returns a copy that leaves the connection open.
     Answer asOneOfMany() {
         return isLast()
                 ? new Answer(
@@ -183,7 +182,7 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 : this;
     }
 
-    /// Whether the connection ends after it.
+    /// Whether the connection closes after this response.
     boolean isLast() {
         return headers.contains(HeaderValues.CONNECTION_CLOSE);
     }

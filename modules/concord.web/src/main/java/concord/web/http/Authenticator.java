@@ -4,13 +4,13 @@ import concord.core.auth.Access;
 import concord.core.spi.TraceContext;
 import io.helidon.webserver.http.ServerRequest;
 
-/// Decides what a caller gets, before anything else of his request is looked at.
+/// Authenticates a request before anything else in it is processed.
 @FunctionalInterface
 public interface Authenticator {
 
-    /// What a caller may use.
+    /// Returns the caller's view of the member.
     ///
-    /// @param trace what his request is part of
-    /// @throws concord.core.ConcordException.Unauthorized when a valid token is needed
+    /// @param trace the trace context of the request
+    /// @throws concord.core.ConcordException.Unauthorized if a required token is missing or invalid
     Access admit(ServerRequest request, TraceContext trace);
 }

@@ -6,14 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// What is sent behind the headers of an [Answer].
+/// The body of an [Answer].
 public sealed interface Body {
 
-    /// Bytes that are all there.
+    /// An in-memory body.
     ///
-    /// @param pieces the bytes, in pieces, so that a large value is not copied to stand between two
-    ///   braces
-    /// @param compressible whether it is text, which becomes smaller
+    /// @param pieces separate buffers, so that a large value is not copied into its JSON envelope
+    /// @param compressible whether the body is text that benefits from compression
     record Whole(List<ByteBuffer> pieces, boolean compressible) implements Body {
 
         long length() {
@@ -24,14 +23,14 @@ public sealed interface Body {
             return length;
         }
 
-        /// The bytes in one piece.
+        /// Returns the body as one array.
         byte[] bytes() {
             ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(length()));
             pieces.forEach(piece -> all.put(piece.duplicate()));
             return all.array();
         }
 
-        /// Writes the bytes one window after the other.
+        /// Writes the body in slices of bounded size.
         void writeTo(OutputStream out) throws IOException {
             byte[] window = new byte[Math.clamp(length(), 1, 32 << 10)];
             for (ByteBuffer piece : pieces) {
@@ -45,21 +44,21 @@ public sealed interface Body {
         }
     }
 
-    /// Bytes that are made while they are sent.
+    /// A body that is produced while it is sent.
     ///
-    /// @param source what they are made from
-    /// @param writer makes them
-    /// @param compressible whether it may be compressed, which holds back what is not much yet
+    /// @param source the resource it is read from
+    /// @param writer writes the body
+    /// @param compressible whether compression, which delays small writes, is allowed
     record Streamed(AutoCloseable source, Writer writer, boolean compressible) implements Body {}
 
-    /// Bytes that come as something happens, for as long as the client stays.
+    /// An event stream that lasts until the client disconnects.
     ///
-    /// @param source where they come from
-    /// @param greeting is sent at once
-    /// @param writer writes what follows; each flush sends what is there
+    /// @param source the source of the events
+    /// @param greeting sent immediately
+    /// @param writer writes the events; each flush sends the buffered bytes
     record Live(AutoCloseable source, String greeting, Writer writer) implements Body {
 
-        /// The same as one that is made while it is sent.
+        /// Converts this to an ordinary streamed body.
         Streamed streamed() {
             return new Streamed(
                     source,
@@ -72,13 +71,13 @@ public sealed interface Body {
         }
     }
 
-    /// Makes a body.
+    /// Produces a body.
     @FunctionalInterface
     interface Writer {
 
-        /// Writes all of it.
+        /// Writes the whole body.
         ///
-        /// @throws IOException when the client has gone
+        /// @throws IOException if the client has disconnected
         void write(OutputStream out) throws IOException;
     }
 }

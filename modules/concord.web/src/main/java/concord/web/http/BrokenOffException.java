@@ -2,7 +2,7 @@ package concord.web.http;
 
 import io.helidon.webserver.CloseConnectionException;
 
-/// An answer whose making failed when a part of it was sent already. Its connection ends.
+/// Closes the connection when a partially sent response fails.
 final class BrokenOffException extends CloseConnectionException {
 
     private static final long serialVersionUID = 1L;

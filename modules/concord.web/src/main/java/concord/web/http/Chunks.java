@@ -6,12 +6,12 @@ import io.helidon.http.DirectHandler;
 import io.helidon.http.RequestException;
 import io.helidon.http.Status;
 
-/// Reads what another reads, and of a body in chunks what RFC 9112, §7.1 allows: extensions of a
-/// chunk and trailer fields, which are dropped, but no chunk and no line that is too long.
+/// A reader that discards chunk extensions and trailer fields (RFC 9112, §7.1) and limits the size
+/// of chunks and lines.
 ///
-/// Helidon refuses the first two. It holds a whole chunk at once, and limits bodies by their sum
-/// alone, for all routes alike. Bodies that are read as streams may be longer than that, so each
-/// route sees to its limit by itself ([Exchange]), and what is left to limit here is the chunk.
+/// Helidon rejects extensions and trailers. It also buffers a whole chunk and has only one total
+/// body limit for all routes. Streamed bodies may exceed that, so each route enforces its own limit
+/// ([Exchange]), and this class bounds the chunk size.
 final class Chunks extends RelayedReader {
 
     private static final int LINE_MAX_BYTES = 4 << 10;
@@ -28,7 +28,7 @@ final class Chunks extends RelayedReader {
         this.chunkMaxBytes = chunkMaxBytes;
     }
 
-    /// What asks for so many bytes that are not there yet is a chunk.
+    /// A read for this many unbuffered bytes can only be for a chunk.
     @Override
     public BufferData readBuffer(int length) {
         if (length > chunkMaxBytes && length > reader.available()) {
@@ -41,8 +41,8 @@ final class Chunks extends RelayedReader {
         return reader.readBuffer(length);
     }
 
-    /// Only the lines of a body in chunks are read by this: the length of each, and behind the last
-    /// one, of length 0, the empty line that ends the body.
+    /// Called only for the lines of a chunked body: the chunk sizes, and the empty line after the
+    /// final zero-length chunk.
     @Override
     public String readLine() {
         String line = line();

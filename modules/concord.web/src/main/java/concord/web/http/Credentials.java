@@ -5,7 +5,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import java.util.Optional;
 
-/// The token that a request, or a call in its metadata, shows: `Authorization: Bearer T` (RFC 6750,
+/// Extracts the token from HTTP headers or gRPC metadata: `Authorization: Bearer T` (RFC 6750,
 /// §2.1) or `X-API-Key: T`.
 public final class Credentials {
 
@@ -14,7 +14,7 @@ public final class Credentials {
 
     private Credentials() {}
 
-    /// The token, or empty when there is none. Another scheme shows none: it may be for a proxy.
+    /// Returns the token, if any. Other schemes are ignored, since they may be meant for a proxy.
     public static Optional<String> token(Headers headers) {
         return headers.first(HeaderNames.AUTHORIZATION)
                 .map(String::strip)

@@ -3,22 +3,24 @@ package concord.web.http;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// The connections of a listener. There may be as many as its limit, if the heap has room for them
-/// beside the store. Those beyond are taken too, a few at a time: each is answered once and ends.
-/// So a probe hears of the member's health, something can be deleted, and everybody else hears that
-/// there is no room; left to wait, a healthy member would be restarted by its supervisor.
+/// Limits a listener's connections to the configured maximum, or to the number that fits in the
+/// heap alongside the store.
+///
+/// A few connections over the limit are accepted for one response each. Health probes and deletes
+/// therefore still work, and other requests get an overload error. If probes had to wait, a
+/// supervisor would restart a healthy member.
 public final class Crowd {
 
-    /// How many there may be beyond the limit.
+    /// The number of connections accepted over the limit.
     public static final int PLACES_BEYOND = 64;
 
-    /// What a connection takes at least as long as it is open, also one on which a watch waits.
+    /// The minimum memory use of an open connection, including one with an idle watch.
     private static final int BYTES = 13 << 10;
 
-    /// The same with TLS.
+    /// The minimum memory use of a TLS connection.
     private static final int TLS_BYTES = 96 << 10;
 
-    /// So many there may be however full the heap is.
+    /// The number of connections allowed even when the heap is full.
     private static final int ALWAYS = 64;
 
     private static final ScopedValue<Place> BEYOND = ScopedValue.newInstance();
@@ -28,38 +30,38 @@ public final class Crowd {
     private final LongSupplier storeBytes;
     private final AtomicInteger open = new AtomicInteger();
 
-    /// @param max how many there may be, without those beyond
-    /// @param storeBytes how much memory the store takes now
+    /// @param max the limit, excluding overflow connections
+    /// @param storeBytes the current memory use of the store
     public Crowd(int max, boolean tls, LongSupplier storeBytes) {
         this.max = max;
         this.bytes = tls ? TLS_BYTES : BYTES;
         this.storeBytes = storeBytes;
     }
 
-    /// How many there may be now: those and the store share five eighths of the heap.
+    /// Returns the current limit. Connections and the store share five eighths of the heap.
     private int max() {
         long room = Runtime.getRuntime().maxMemory() / 8 * 5 - storeBytes.getAsLong();
         return (int) Math.min(max, Math.max(ALWAYS, room / bytes));
     }
 
-    /// How many there may be: as many as are allowed, but no more than half of the heap can hold. A
-    /// client that is refused is better off than with a member that has died of it.
+    /// Caps the configured limit at the number of connections that fit in half of the heap.
+    /// Rejecting a client is better than running out of memory.
     public static int limit(int allowed, boolean tls) {
         long fitting = Runtime.getRuntime().maxMemory() / 2 / (tls ? TLS_BYTES : BYTES);
         return (int) Math.min(allowed, fitting);
     }
 
-    /// One more, until it is closed.
+    /// Counts a connection until the returned slot is closed.
     public Place enter() {
         return new Place(open.incrementAndGet(), max());
     }
 
-    /// The limit that the connection of this thread is beyond, or 0 when it is within.
+    /// Returns the limit that this thread's connection exceeds, or 0 if it is within the limit.
     static int exceeded() {
         return BEYOND.isBound() ? BEYOND.get().max : 0;
     }
 
-    /// A connection's place.
+    /// The slot of one connection.
     public final class Place implements AutoCloseable {
 
         private final boolean isBeyond;
@@ -70,12 +72,12 @@ public final class Crowd {
             this.max = max;
         }
 
-        /// Whether it is beyond the limit.
+        /// Whether the connection is over the limit.
         public boolean isBeyond() {
             return isBeyond;
         }
 
-        /// Serves the connection, which is beyond the limit: each of its answers is the last one.
+        /// Serves a connection over the limit, which closes after one response.
         public void during(Serving serving) throws InterruptedException {
             var _ =
                     ScopedValue.where(BEYOND, this)
@@ -85,7 +87,7 @@ public final class Crowd {
                             });
         }
 
-        /// The reason, for the client.
+        /// Returns the error message for the client.
         public String refusal() {
             return Crowd.refusal(max);
         }
@@ -96,11 +98,11 @@ public final class Crowd {
         }
     }
 
-    /// What is done for a connection.
+    /// The work of a connection.
     @FunctionalInterface
     public interface Serving {
 
-        /// Does it.
+        /// Serves the connection.
         void serve() throws InterruptedException;
     }
 

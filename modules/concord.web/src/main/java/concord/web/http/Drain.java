@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Reads and drops what a client still sends that has had its last answer, until it closes, falls
-/// silent or sends on for too long. To close at once resets the connection, and clients report the
-/// reset instead of the answer (RFC 9112 §9.6).
+/// Implements a lingering close: discards input after the last response until the client closes,
+/// goes idle or runs out of time. Closing immediately would reset the connection, and clients would
+/// report the reset instead of the response (RFC 9112 §9.6).
 public final class Drain {
 
     private static final Duration SILENCE = Duration.ofSeconds(1);
@@ -24,12 +24,12 @@ public final class Drain {
         this.context = context;
     }
 
-    /// Whether it reads now, so that it may be interrupted.
+    /// Whether draining is in progress, so that the thread may be interrupted.
     public boolean isRunning() {
         return running;
     }
 
-    /// Reads until then.
+    /// Drains the connection.
     public void run() {
         running = true;
         watch(Thread.currentThread(), 0, ROUNDS);
@@ -38,13 +38,13 @@ public final class Drain {
                 reads.incrementAndGet();
             }
         } catch (UncheckedIOException e) {
-            // The client has reset the connection, or the watch ended it.
+            // The client reset the connection, or the watchdog interrupted the read.
         } finally {
             running = false;
         }
     }
 
-    /// Interrupts the reader when nothing has come for a round, or after the last round.
+    /// Interrupts the reader after an idle round, or after the last round.
     private void watch(Thread reader, long readsBefore, int rounds) {
         CompletableFuture.delayedExecutor(SILENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> {

@@ -22,13 +22,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// One request, as the handler of its route sees it.
+/// A request, as passed to a route handler.
 public final class Exchange {
 
-    /// Answers up to here are not worth counting.
+    /// Responses up to this size are exempt from the memory budget.
     private static final int SMALL_BYTES = 64 << 10;
 
-    /// What a body takes at first, unless it is announced as shorter.
+    /// The initial body buffer size, unless `Content-Length` is smaller.
     private static final int FIRST_BYTES = 1 << 10;
 
     private final ServerRequest request;
@@ -39,10 +39,9 @@ public final class Exchange {
     private final MemoryBudget.Share held;
     private final Duration bodyTimeout;
 
-    /// @param room takes the bytes of the body, and is closed when it is held no longer
-    /// @param held takes what the answer holds, and is closed when it is sent
-    /// @param bodyTimeout how long the body may be on its way, or, where it is read as it comes,
-    ///   one piece of it
+    /// @param room accounts for the request body; closed when the body is released
+    /// @param held accounts for the response; closed when it has been sent
+    /// @param bodyTimeout the time allowed to receive the body, or each part of a streamed body
     Exchange(
             ServerRequest request,
             String parameter,
@@ -60,16 +59,15 @@ public final class Exchange {
         this.bodyTimeout = bodyTimeout;
     }
 
-    /// What the caller may use: all that a route behind a door does, it does with this.
+    /// Returns the caller's view of the member. Authenticated routes do all their work through it.
     public Access access() {
         return access.orElseThrow(
                 () -> new IllegalStateException("the route has no authenticator"));
     }
 
-    /// The key that the path names: everything the route's parameter took, percent-decoded once.
+    /// Returns the path parameter as a key, percent-decoded once.
     ///
-    /// @throws ConcordException.InvalidKey when it breaks the rules of [Key], is not UTF-8 or is
-    ///   not percent-encoding
+    /// @throws ConcordException.InvalidKey if it is not a valid [Key], UTF-8 or percent-encoding
     public Key key() {
         try {
             return Key.of(PercentEncoding.decode(parameter));
@@ -78,14 +76,14 @@ public final class Exchange {
         }
     }
 
-    /// The query.
+    /// Returns the query parameters.
     public QueryParameters query() {
         return query;
     }
 
-    /// The text that the path names, percent-decoded once.
+    /// Returns the path parameter, percent-decoded once.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not UTF-8 or not percent-encoding
+    /// @throws ConcordException.InvalidRequest if it is not valid UTF-8 or percent-encoding
     public String parameter() {
         try {
             return PercentEncoding.text(parameter);
@@ -94,23 +92,21 @@ public final class Exchange {
         }
     }
 
-    /// A header, or empty when the request has none of this name.
+    /// Returns a request header, if present.
     public Optional<String> header(HeaderName header) {
         return request.headers().first(header).map(String::strip);
     }
 
-    /// The media type of the body in lower case and without parameters, or empty when none is
-    /// given.
+    /// Returns the body's media type, if given, in lowercase and without parameters.
     ///
-    /// @throws FailureException as `UNSUPPORTED_MEDIA_TYPE` when it names a charset besides UTF-8
+    /// @throws FailureException with `UNSUPPORTED_MEDIA_TYPE` if the charset is not UTF-8
     public Optional<String> contentType() {
         return request.headers().first(HeaderNames.CONTENT_TYPE).map(Exchange::mediaType);
     }
 
-    /// Whether the client would rather have `type` than JSON: it names it in `Accept`, and does not
-    /// name JSON before it.
+    /// Whether `Accept` lists `type` and does not rank JSON ahead of it.
     ///
-    /// @throws ConcordException.InvalidRequest when `Accept` is not a list of media types
+    /// @throws ConcordException.InvalidRequest if `Accept` is malformed
     public boolean prefers(String type) {
         if (!request.headers().contains(HeaderNames.ACCEPT)) {
             return false;
@@ -132,19 +128,19 @@ public final class Exchange {
         }
     }
 
-    /// The subject of the certificate that the client has shown, such as `CN=billing`. Whoever it
-    /// is, an authority of `tls.client-ca` has signed it.
+    /// Returns the subject of the client certificate, such as `CN=billing`. The certificate has
+    /// been verified against `tls.client-ca`.
     ///
-    /// @return empty when it has shown none, or there is no TLS
+    /// @return empty without TLS or without a client certificate
     public Optional<String> clientSubject() {
         return request.remotePeer().tlsPrincipal().map(Principal::getName);
     }
 
-    /// The whole body. No more than `limitBytes` are ever held: a longer one is refused by its
-    /// announced length, or as soon as it proves longer.
+    /// Reads the whole body, buffering at most `limitBytes`. A larger body is rejected by its
+    /// `Content-Length`, or as soon as it exceeds the limit.
     ///
-    /// @throws FailureException as `VALUE_TOO_LARGE` when it is longer
-    /// @throws ConcordException.Overloaded when there is no room for it now
+    /// @throws FailureException with `VALUE_TOO_LARGE` if the body is too large
+    /// @throws ConcordException.Overloaded if the memory budget is exhausted
     public byte[] body(long limitBytes) {
         requirePlain();
         long announced = request.headers().contentLength().orElse(0);
@@ -164,10 +160,10 @@ public final class Exchange {
         }
     }
 
-    /// Takes room for an answer that is about to be made, if it is a large one. It is given back
-    /// when the answer is sent. The body has been read by now, and is held no longer.
+    /// Reserves memory for a large response until it is sent. Releases the request body, which has
+    /// been read by then.
     ///
-    /// @throws ConcordException.Overloaded when there is none now
+    /// @throws ConcordException.Overloaded if the memory budget is exhausted
     public void hold(long bytes) {
         if (bytes > SMALL_BYTES) {
             room.giveBack();
@@ -175,28 +171,28 @@ public final class Exchange {
         }
     }
 
-    /// The same for an answer that must not be refused any more: those who come later have to wait.
+    /// Reserves memory for a response that it is too late to reject. This may exceed the budget and
+    /// hold off later requests.
     public void holdAnyway(long bytes) {
         if (bytes > SMALL_BYTES) {
             held.takeAnyway(bytes);
         }
     }
 
-    /// The body as it comes, however long it is: nothing of it is held. Its client may be slow, but
-    /// not silent.
+    /// Returns the body as an unbuffered stream of any length. The timeout applies to each read.
     public InputStream stream() {
         requirePlain();
         return new Streamed(request.content().inputStream(), bodyTimeout);
     }
 
-    /// Nothing here unpacks a body, and what is packed is not what the client means.
+    /// Rejects a compressed body, which would otherwise be mistaken for the content.
     private void requirePlain() {
         if (request.headers().contains(HeaderNames.CONTENT_ENCODING)) {
             throw Failure.encoded().exception();
         }
     }
 
-    /// A body that is read on without end, as long as some of it comes in time.
+    /// An unbounded body with a timeout per read.
     private static final class Streamed extends InputStream {
         private final InputStream in;
         private final Duration timeout;
@@ -222,7 +218,7 @@ public final class Exchange {
         }
     }
 
-    /// Reads to the end, into a buffer that grows as bytes come.
+    /// Reads the whole stream into a buffer that grows as bytes arrive.
     private byte[] read(InputStream in, int announced, long limitBytes) throws IOException {
         byte[] body = new byte[0];
         int filled = 0;
@@ -240,7 +236,7 @@ public final class Exchange {
         return filled == body.length ? body : Arrays.copyOf(body, filled);
     }
 
-    /// Helidon reports some of the faults of a chunked body as if they were bugs.
+    /// Helidon reports some malformed chunks as internal errors.
     private static RequestException brokenChunk(RuntimeException cause) {
         return RequestException.builder()
                 .type(DirectHandler.EventType.BAD_REQUEST)

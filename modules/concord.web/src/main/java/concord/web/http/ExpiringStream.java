@@ -7,12 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// What comes of a stream that holds its revision, so that nothing of it is forgotten before the
-/// stream is closed. A client that takes them slowly enough would let the store grow without end:
-/// so they are held for a while only.
+/// Iterates over a stream that pins its revision, and closes it after a time limit. Without the
+/// limit, a slow client could block compaction and let the store grow without bound.
 public final class ExpiringStream<T> implements Iterator<T>, AutoCloseable {
 
-    /// How long.
+    /// The longest time a revision stays pinned.
     static final Duration LIMIT = Duration.ofMinutes(5);
 
     private final Stream<T> stream;
@@ -21,7 +20,7 @@ public final class ExpiringStream<T> implements Iterator<T>, AutoCloseable {
     private final CompletableFuture<Boolean> over = new CompletableFuture<>();
     private volatile boolean late;
 
-    /// What comes of this stream, which is closed with this, or when the time is over.
+    /// Wraps a stream, which is closed by [#close] or at the time limit.
     public ExpiringStream(Stream<T> stream) {
         this(stream, LIMIT);
     }
@@ -35,8 +34,8 @@ public final class ExpiringStream<T> implements Iterator<T>, AutoCloseable {
                         .thenAccept(isLate -> {
                             if (isLate) {
                                 late = true;
-                                // Who hears of the end may take long, and the thread that keeps
-                                // the time is the only one of the process.
+                                // Close handlers may be slow, and the whole process shares one
+                                // timer thread.
                                 Thread.startVirtualThread(stream::close);
                             }
                         });

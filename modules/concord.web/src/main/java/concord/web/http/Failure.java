@@ -10,16 +10,15 @@ import io.helidon.http.Status;
 import java.util.List;
 import java.util.SortedSet;
 
-/// Why a request has no result: the content of the error envelope. The status follows from the
-/// code, always.
+/// The content of an error envelope. The code determines the status.
 ///
 /// @param status the HTTP status
-/// @param code the code of the envelope: of [ErrorCode], or one that only HTTP has
-/// @param message what is wrong and what to do, for people
-/// @param headers what the status asks for besides: `Allow`, `Retry-After`, `WWW-Authenticate`
+/// @param code an [ErrorCode] name or an HTTP-specific code
+/// @param message a human-readable description and remedy
+/// @param headers headers that the status requires: `Allow`, `Retry-After`, `WWW-Authenticate`
 public record Failure(Status status, String code, String message, List<Header> headers) {
 
-    /// Tells no secret that stands in what the message repeats, such as a path.
+    /// Redacts secrets from input that the message echoes, such as a path.
     public Failure {
         message = Secrets.hidden(message);
     }
@@ -28,7 +27,7 @@ public record Failure(Status status, String code, String message, List<Header> h
     private static final Header RETRY_AFTER_A_SECOND =
             HeaderValues.create(HeaderNames.RETRY_AFTER, "1");
 
-    /// What a 401 has to say (RFC 9110, §11.6.1).
+    /// The challenge required with a 401 (RFC 9110, §11.6.1).
     private static final Header BEARER =
             HeaderValues.create(HeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"concord\"");
 
@@ -36,7 +35,7 @@ public record Failure(Status status, String code, String message, List<Header> h
             "internal error; for details, search the server log for the X-Request-Id of this"
                     + " response";
 
-    /// The failure that the store reported.
+    /// Converts a store exception.
     static Failure of(ConcordException e) {
         ErrorCode code = e.code();
         return new Failure(
@@ -46,17 +45,17 @@ public record Failure(Status status, String code, String message, List<Header> h
                 headers(code));
     }
 
-    /// A bug. What it was stays in the log.
+    /// An internal error. The details are only logged.
     static Failure internal() {
         return of(new ConcordException.Internal(NO_DETAILS, null));
     }
 
-    /// No such path, or nothing under this key.
+    /// An unknown path or key.
     public static Failure notFound(String message) {
         return new Failure(Status.NOT_FOUND_404, "NOT_FOUND", message, List.of());
     }
 
-    /// A path that is there, asked with a method that it does not have.
+    /// A method that the path does not support.
     static Failure methodNotAllowed(String method, SortedSet<String> allowed) {
         String list = String.join(", ", allowed);
         return new Failure(
@@ -66,7 +65,7 @@ public record Failure(Status status, String code, String message, List<Header> h
                 List.of(HeaderValues.create(HeaderNames.ALLOW, list)));
     }
 
-    /// A condition in a header that does not hold.
+    /// A failed header precondition.
     public static Failure preconditionFailed(String message) {
         return new Failure(
                 Status.PRECONDITION_FAILED_412,
@@ -75,10 +74,10 @@ public record Failure(Status status, String code, String message, List<Header> h
                 List.of());
     }
 
-    /// A body of a type that the route does not take.
+    /// A content type that the route does not accept.
     ///
-    /// @param type the type, empty when none is given
-    /// @param allowed what it has to be, for the message
+    /// @param type the content type; empty if missing
+    /// @param allowed the accepted types, for the message
     public static Failure unsupportedMediaType(String type, String allowed) {
         return unsupportedMediaType(
                 (type.isEmpty() ? "Content-Type is missing" : "Content-Type is '" + type + "'")
@@ -86,24 +85,24 @@ public record Failure(Status status, String code, String message, List<Header> h
                         + allowed);
     }
 
-    /// A body that is not as its type says.
+    /// A body in an unsupported format.
     static Failure unsupportedMediaType(String message) {
         return new Failure(
                 Status.UNSUPPORTED_MEDIA_TYPE_415, "UNSUPPORTED_MEDIA_TYPE", message, List.of());
     }
 
-    /// A body that is compressed.
+    /// A compressed body.
     static Failure encoded() {
         return unsupportedMediaType(
                 "Content-Encoding is not supported here; send the body uncompressed");
     }
 
-    /// A request of which something before the body is too long.
+    /// An oversized request line or header section.
     static Failure tooLong(Status status, String message) {
         return new Failure(status, ErrorCode.INVALID_REQUEST.name(), message, List.of());
     }
 
-    /// A body that is longer than the route, or the listener, takes.
+    /// A body over the limit of the route or listener.
     static Failure bodyTooLarge(long limitBytes) {
         return new Failure(
                 status(ErrorCode.VALUE_TOO_LARGE),
@@ -114,7 +113,7 @@ public record Failure(Status status, String code, String message, List<Header> h
                 List.of());
     }
 
-    /// To be thrown where it was found.
+    /// Wraps this failure in an exception.
     public FailureException exception() {
         return new FailureException(this);
     }
@@ -124,7 +123,7 @@ public record Failure(Status status, String code, String message, List<Header> h
         return Answer.failure(this);
     }
 
-    /// The one place that says which HTTP status a code has.
+    /// Maps an error code to its HTTP status.
     private static Status status(ErrorCode code) {
         return switch (code) {
             case INVALID_KEY, INVALID_REQUEST -> Status.BAD_REQUEST_400;

@@ -1,6 +1,6 @@
 package concord.web.http;
 
-/// Carries a [Failure] from where it was found to where it is answered.
+/// Ends a request with a [Failure].
 public final class FailureException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -8,7 +8,7 @@ public final class FailureException extends RuntimeException {
     private final transient Failure failure;
 
     FailureException(Failure failure) {
-        // An answer to a client, not a fault of the program: nobody reads its trace.
+        // An expected outcome, so the stack trace is not needed.
         super(failure.message(), null, false, false);
         this.failure = failure;
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/// Sends together what is written in small pieces, and keeps no buffer between a flush and the next
-/// byte: a watch may wait for hours, and there are thousands.
+/// Buffers small writes and releases the buffer on every flush, because thousands of watches may be
+/// idle for hours.
 final class Gathered extends OutputStream {
 
     private static final byte[] NOTHING = {};
@@ -16,8 +16,8 @@ final class Gathered extends OutputStream {
     private byte[] buffer = NOTHING;
     private int filled;
 
-    /// @param out where it goes
-    /// @param maxBytes how much is gathered at most; longer pieces are written as they are
+    /// @param out the underlying stream
+    /// @param maxBytes the maximum buffer size; larger writes bypass the buffer
     Gathered(OutputStream out, int maxBytes) {
         this.out = out;
         this.maxBytes = maxBytes;
@@ -66,7 +66,7 @@ final class Gathered extends OutputStream {
         out.flush();
     }
 
-    /// Sends the rest and closes what it is written to.
+    /// Writes the buffered bytes and closes the underlying stream.
     @Override
     public void close() throws IOException {
         send();

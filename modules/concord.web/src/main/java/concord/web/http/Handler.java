@@ -1,12 +1,12 @@
 package concord.web.http;
 
-/// Answers the requests of one route. May block: every connection has a virtual thread of its own.
+/// Handles the requests of a route. May block: each connection has its own virtual thread.
 @FunctionalInterface
 public interface Handler {
 
-    /// The answer to a request.
+    /// Returns the response to a request.
     ///
     /// @throws concord.core.ConcordException or [FailureException], which become error envelopes;
-    ///   anything else is a bug
+    ///     any other exception is a bug
     Answer handle(Exchange exchange);
 }

@@ -2,7 +2,7 @@ package concord.web.http;
 
 import io.helidon.webserver.CloseConnectionException;
 
-/// Ends a connection after an answer that said so. Its request has been read to the end.
+/// Closes a connection after a response with `Connection: close`. The request has been fully read.
 final class LastAnswerException extends CloseConnectionException {
 
     private static final long serialVersionUID = 1L;

@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP/1.1 whose connections end so that the client can read the last answer: an error such as
-/// "too large" is answered while the client is still sending ([Drain]).
+/// HTTP/1.1 with a lingering close ([Drain]), so that a client can read an error such as "too
+/// large" that was sent while it was still uploading.
 public final class LingeringHttp1 implements ServerConnectionSelector {
 
-    /// Longer than any connection may be idle.
+    /// Exceeds every idle timeout.
     private static final Duration TOO_LONG = Duration.ofDays(1);
 
     private final ServerConnectionSelector http1;
@@ -27,11 +27,11 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
     private final Duration bodyTimeout;
     private final int chunkMaxBytes;
 
-    /// HTTP/1.1 with this configuration.
+    /// Creates the connection selector.
     ///
-    /// @param headTimeout how long the headers of a request may take; then it is cut
-    /// @param bodyTimeout how long its body may take
-    /// @param chunkMaxBytes how long a chunk of it may be
+    /// @param headTimeout the time allowed for request headers before the connection is closed
+    /// @param bodyTimeout the time allowed for a request body
+    /// @param chunkMaxBytes the maximum chunk size
     public LingeringHttp1(
             Http1Config.Builder config,
             Duration headTimeout,
@@ -93,7 +93,7 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
             }
         }
 
-        /// Serves requests until the connection ends, or one has an answer that goes on without it.
+        /// Serves requests until the connection closes or a response detaches from its request.
         private @Nullable Remainder requests(Limit limit) throws InterruptedException {
             try {
                 ScopedValue.where(RequestTimeouts.CURRENT, reception).call(() -> serve(limit));

@@ -2,7 +2,7 @@ package concord.web.http;
 
 import io.helidon.webserver.CloseConnectionException;
 
-/// Leaves the route of an answer that goes on, and Helidon's routing with it. The connection stays.
+/// Unwinds the route and Helidon's routing for an open-ended response. The connection stays open.
 final class LiveAnswerException extends CloseConnectionException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ final class LiveAnswerException extends CloseConnectionException {
         this.rest = rest;
     }
 
-    /// What is left to send.
+    /// Returns the rest of the response.
     Remainder rest() {
         return rest;
     }

@@ -3,14 +3,14 @@ package concord.web.http;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The answers that go on for as long as their clients stay. They end when the server does, each
-/// with its last bytes: left to be interrupted, they would break off.
+/// Tracks open-ended responses so that they end cleanly at shutdown. Interrupting them would
+/// truncate their bodies.
 final class LiveAnswers {
 
     private final Set<Source> sources = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /// The same answer, which [#close] ends.
+    /// Registers a response to be ended by [#close].
     Answer noted(Answer answer) {
         if (!(answer.body() instanceof Body.Live live)) {
             return answer;
@@ -26,13 +26,13 @@ final class LiveAnswers {
                 new Body.Live(source, live.greeting(), live.writer()));
     }
 
-    /// Ends all, and those that are noted from now on.
+    /// Ends all registered responses, including those registered later.
     void close() {
         closed = true;
         sources.forEach(Source::end);
     }
 
-    /// What an answer is made from, until it is closed.
+    /// The source of a response, registered until it is closed.
     private final class Source implements AutoCloseable {
 
         private final AutoCloseable source;
@@ -47,12 +47,12 @@ final class LiveAnswers {
             end();
         }
 
-        /// Closes it, also from outside: its answer is told that nothing more comes.
+        /// Closes the source, which ends its response. May be called from outside the response.
         void end() {
             try {
                 source.close();
             } catch (Exception e) {
-                // It ends with its connection.
+                // The response then ends with its connection.
             }
         }
     }

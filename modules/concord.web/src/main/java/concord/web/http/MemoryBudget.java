@@ -3,28 +3,27 @@ package concord.web.http;
 import concord.core.ConcordException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// How many bytes of requests and of large answers are held at once, of all connections and every
-/// way in. Each request has a limit of its own; this is the one of all together, which would else
-/// be as many of those as there are streams.
+/// Limits the total memory of requests and large responses across all connections and protocols.
+/// Per-request limits alone would multiply with the number of streams.
 ///
-/// What has come counts, not what was announced: who announces much and sends little takes little.
-/// What is larger than the room may be held alone.
+/// The budget counts bytes received, not lengths announced. A request larger than the whole budget
+/// is admitted if it is the only one.
 public final class MemoryBudget {
 
     private final long maxBytes;
     private final AtomicLong heldBytes = new AtomicLong();
 
-    /// @param maxBytes how many there may be
+    /// @param maxBytes the size of the budget
     public MemoryBudget(long maxBytes) {
         this.maxBytes = maxBytes;
     }
 
-    /// Room for one request, of which it has none yet.
+    /// Returns an empty share for one request.
     public Share share() {
         return new Share();
     }
 
-    /// How many bytes are held now.
+    /// Returns the number of bytes currently reserved.
     public long heldBytes() {
         return heldBytes.get();
     }
@@ -41,8 +40,7 @@ public final class MemoryBudget {
         }
     }
 
-    /// What one request holds. It is told how large its buffer becomes, from one thread; any thread
-    /// may close it.
+    /// The reservation of one request. One thread grows it; any thread may close it.
     public final class Share implements AutoCloseable {
 
         private long bytes;
@@ -50,10 +48,10 @@ public final class MemoryBudget {
 
         private Share() {}
 
-        /// Makes it so many bytes more, unless it is closed.
+        /// Reserves more bytes, unless the share is closed.
         ///
-        /// @throws ConcordException.Overloaded when there is no room for them; it holds what it
-        ///   held
+        /// @throws ConcordException.Overloaded if the budget is exhausted; the share is then
+        ///     unchanged
         public synchronized void take(long more) {
             if (!closed) {
                 MemoryBudget.this.take(more, bytes);
@@ -61,7 +59,7 @@ public final class MemoryBudget {
             }
         }
 
-        /// Makes it so many bytes more, even where there is no room for them, unless it is closed.
+        /// Reserves more bytes even if that exceeds the budget, unless the share is closed.
         public synchronized void takeAnyway(long more) {
             if (!closed) {
                 heldBytes.addAndGet(more);
@@ -73,13 +71,13 @@ public final class MemoryBudget {
             return bytes == 0;
         }
 
-        /// Gives everything back, and may take again.
+        /// Releases all bytes. The share remains usable.
         public synchronized void giveBack() {
             heldBytes.addAndGet(-bytes);
             bytes = 0;
         }
 
-        /// Gives everything back, for good.
+        /// Releases all bytes and closes the share.
         @Override
         public synchronized void close() {
             closed = true;

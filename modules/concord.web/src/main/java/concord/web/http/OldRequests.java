@@ -4,11 +4,11 @@ import io.helidon.common.buffers.DataReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Reads requests as old clients write them, of which Helidon takes neither: of HTTP/1.0, and
-/// behind an empty line (RFC 9112, §2.2). nginx asks what is behind it in HTTP/1.0 unless it is
-/// told otherwise, and probes of HAProxy do, without a `Host`.
+/// Adapts two forms of request that Helidon rejects: HTTP/1.0, and a request preceded by an empty
+/// line (RFC 9112, §2.2). nginx proxies with HTTP/1.0 by default, and HAProxy health checks use it
+/// without a `Host` header.
 ///
-/// A request of HTTP/1.0 comes first on its connection, and no other one behind it.
+/// An HTTP/1.0 request must be the only one on its connection.
 final class OldRequests extends RelayedReader {
 
     private static final byte[] OLD = " HTTP/1.0".getBytes(StandardCharsets.US_ASCII);
@@ -20,13 +20,13 @@ final class OldRequests extends RelayedReader {
     private boolean isHostMissing;
 
     /// @param reader reads the connection
-    /// @param reception is told when the request is an old one
+    /// @param reception notified of an HTTP/1.0 request
     OldRequests(DataReader reader, RequestTimeouts reception) {
         super(reader);
         this.reception = reception;
     }
 
-    /// Where no request has begun, the line that is looked for is its first one.
+    /// Between requests, this searches for the request line.
     @Override
     public int findNewLine(int max) {
         int end = super.findNewLine(max);
@@ -37,7 +37,7 @@ final class OldRequests extends RelayedReader {
         return end;
     }
 
-    /// The first bytes that are read are the line that a request begins with.
+    /// The first read is for the request line.
     @Override
     public byte[] readBytes(int length) {
         byte[] bytes = super.readBytes(length);
@@ -73,7 +73,7 @@ final class OldRequests extends RelayedReader {
         isHostMissing = isHostMissing && !header.equalsIgnoreCase(HOST_NAME);
     }
 
-    /// Asked at each line of the headers: the empty one is their end, before which a host is named.
+    /// Called for each header line. Ensures a `Host` header before the terminating empty line.
     @Override
     public boolean startsWithNewLine() {
         boolean starts = super.startsWithNewLine();
@@ -85,7 +85,7 @@ final class OldRequests extends RelayedReader {
         return starts;
     }
 
-    /// A host, and all that another reader has.
+    /// Prepends a `Host` header to another reader.
     private static final class HostFirst {
 
         private final DataReader source;

@@ -3,32 +3,32 @@ package concord.web.http;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// The path of a route: literal text with at most one parameter. `{name}` is one segment,
-/// `{name...}` takes slashes too. Paths are compared as they came, still encoded and not
-/// normalised, because a key may hold anything: `//`, `..` and a trailing `/` are part of it.
+/// A route path with at most one parameter. `{name}` matches one segment; `{name...}` also matches
+/// slashes. Paths are matched without decoding or normalization, because `//`, `..` and a trailing
+/// `/` can be part of a key.
 ///
 /// @param text the whole template
-/// @param before the literal text before the parameter, or all of it
-/// @param parameter what the parameter takes
+/// @param before the literal text before the parameter, or the whole path
+/// @param parameter the kind of parameter
 /// @param after the literal text after the parameter
 public record PathTemplate(String text, String before, Parameter parameter, String after) {
 
-    /// The less a template leaves open, the earlier it is tried.
+    /// Sorts more specific templates first.
     static final Comparator<PathTemplate> PARTICULAR_FIRST =
             Comparator.comparing(PathTemplate::parameter)
                     .thenComparing(PathTemplate::literalLength, Comparator.reverseOrder());
 
-    /// What a parameter takes, from little to much.
+    /// The kinds of parameter, from most to least specific.
     public enum Parameter {
-        /// There is none.
+        /// No parameter.
         NONE,
-        /// One segment, not empty.
+        /// One non-empty segment.
         SEGMENT,
-        /// Whatever is there, also nothing.
+        /// Any text, possibly empty.
         REST
     }
 
-    /// The template that this text is, such as `/kv/{key...}`.
+    /// Parses a template such as `/kv/{key...}`.
     static PathTemplate of(String text) {
         int open = text.indexOf('{');
         if (open < 0) {
@@ -43,14 +43,13 @@ public record PathTemplate(String text, String before, Parameter parameter, Stri
                 text.substring(close + 1));
     }
 
-    /// The template as OpenAPI writes it: every parameter takes slashes there, encoded.
+    /// Returns the template in OpenAPI syntax, where any parameter may contain encoded slashes.
     @Override
     public String toString() {
         return text.replace("...}", "}");
     }
 
-    /// The raw text of the parameter when `path` is of this form, else empty. Without a parameter
-    /// it is the empty text.
+    /// Returns the raw parameter if `path` matches. A template without a parameter yields `""`.
     Optional<String> match(String path) {
         if (path.length() < literalLength() || !path.startsWith(before) || !path.endsWith(after)) {
             return Optional.empty();
@@ -65,7 +64,7 @@ public record PathTemplate(String text, String before, Parameter parameter, Stri
         return fits ? Optional.of(middle) : Optional.empty();
     }
 
-    /// Whether it is something of what a `{rest...}` names, as `/kv/{key...}/ttl` is.
+    /// Whether this is a sub-resource of a `{rest...}` path, such as `/kv/{key...}/ttl`.
     boolean isSubResource() {
         return parameter == Parameter.REST && !after.isEmpty();
     }

@@ -5,16 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/// Percent-encoding of RFC 3986 §2.1, taken back exactly once. Whatever is not `%XX` stands for
-/// itself.
+/// Decodes percent-encoding (RFC 3986 §2.1) exactly once. Anything other than `%XX` is literal.
 final class PercentEncoding {
 
     private PercentEncoding() {}
 
-    /// The bytes of a raw part of a request target, which have to be UTF-8.
+    /// Decodes part of a request target to UTF-8 bytes.
     ///
-    /// @throws IllegalArgumentException when they are not, or when the encoding is broken; the
-    ///   message says where
+    /// @throws IllegalArgumentException if the percent-encoding or the UTF-8 is invalid; the
+    ///     message locates the error
     static byte[] decode(String raw) {
         if (isLiteral(raw)) {
             return raw.getBytes(StandardCharsets.ISO_8859_1);
@@ -32,14 +31,14 @@ final class PercentEncoding {
         return utf8(bytes.toByteArray());
     }
 
-    /// The text of a raw part of a request target.
+    /// Decodes part of a request target to a string.
     ///
     /// @throws IllegalArgumentException as [#decode] does
     static String text(String raw) {
         return isLiteral(raw) ? raw : new String(decode(raw), StandardCharsets.UTF_8);
     }
 
-    /// Whether it stands for itself, as most do.
+    /// Whether the text needs no decoding, which is the common case.
     private static boolean isLiteral(String raw) {
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);
@@ -68,7 +67,7 @@ final class PercentEncoding {
         return high << 4 | low;
     }
 
-    /// ASCII only: `Character.digit` takes the digits of every script.
+    /// ASCII only: `Character.digit` accepts the digits of every script.
     private static int hexDigit(char c) {
         return c < 128 ? Character.digit(c, 16) : -1;
     }

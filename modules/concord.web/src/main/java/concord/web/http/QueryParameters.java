@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The query of a request, `?name=value&…`, in the encoding of HTML forms: `+` is a space. Each
-/// name stands at most once, and only names that the route knows.
+/// The query parameters of a request, in HTML form encoding (`+` is a space). Duplicate and unknown
+/// names are rejected.
 public final class QueryParameters {
 
     private final Map<String, String> values;
@@ -18,10 +18,10 @@ public final class QueryParameters {
         this.values = values;
     }
 
-    /// The parameters of a raw query.
+    /// Parses a raw query.
     ///
-    /// @throws ConcordException.InvalidRequest when a name is not among `known` or is there twice,
-    ///   or when the encoding is broken
+    /// @throws ConcordException.InvalidRequest if a name is repeated or not in `known`, or the
+    ///     encoding is invalid
     static QueryParameters parse(String raw, Set<String> known) {
         if (raw.isEmpty()) {
             return new QueryParameters(Map.of());
@@ -40,14 +40,14 @@ public final class QueryParameters {
         return new QueryParameters(values);
     }
 
-    /// The value of a parameter, or empty when it is not there.
+    /// Returns a parameter, if present.
     public Optional<String> text(String name) {
         return Optional.ofNullable(values.get(name));
     }
 
-    /// Whether a parameter is `true`; it is not when it is missing.
+    /// Returns a boolean parameter; false if it is missing.
     ///
-    /// @throws ConcordException.InvalidRequest when it is neither `true` nor `false`
+    /// @throws ConcordException.InvalidRequest if it is neither `true` nor `false`
     public boolean flag(String name) {
         String text = values.getOrDefault(name, "false");
         try {
@@ -58,9 +58,9 @@ public final class QueryParameters {
         }
     }
 
-    /// The whole number that a parameter is, or empty when it is not there.
+    /// Returns an integer parameter, if present.
     ///
-    /// @throws ConcordException.InvalidRequest when it is no whole number
+    /// @throws ConcordException.InvalidRequest if it is not an integer
     public Optional<Long> number(String name) {
         return text(name)
                 .map(text -> {
@@ -73,7 +73,7 @@ public final class QueryParameters {
                 });
     }
 
-    /// The first of these names, in the order of names, that is there.
+    /// Returns the alphabetically first of these names that is present.
     public Optional<String> first(Set<String> names) {
         return values.keySet().stream().filter(names::contains).findFirst();
     }

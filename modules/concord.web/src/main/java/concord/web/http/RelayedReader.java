@@ -6,10 +6,10 @@ import io.helidon.common.buffers.DataReader;
 import io.helidon.common.buffers.LazyString;
 import java.nio.charset.Charset;
 
-/// Reads what another reads.
+/// A reader that forwards to another.
 abstract class RelayedReader extends DataReader {
 
-    /// The other one, which may be replaced.
+    /// The delegate, which subclasses may replace.
     DataReader reader;
 
     @SuppressWarnings("removal") // there is no other way to make a reader of one's own

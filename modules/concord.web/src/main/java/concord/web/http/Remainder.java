@@ -10,11 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What is left to send of an answer of HTTP/1.1 that goes on for as long as its client stays.
+/// The rest of an open-ended HTTP/1.1 response, detached from its request.
 ///
-/// Its request is done by then, and nothing of it is kept: neither its headers, nor the forty calls
-/// that lead from the connection to its route. With them a watch that waits would take twice as
-/// much memory, and there are thousands.
+/// Detaching frees the request headers and the forty stack frames between connection and route.
+/// They would double the memory of an idle watch, and there can be thousands.
 final class Remainder {
 
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -25,20 +24,21 @@ final class Remainder {
     private final CurrentRequest request = CurrentRequest.get();
     private Consumer<Optional<Exception>> ended = _ -> {};
 
-    /// @param isLast whether the connection ends with it
+    /// @param isLast whether the connection closes afterwards
     Remainder(Body.Live body, boolean isLast) {
         this.body = body;
         this.isLast = isLast;
     }
 
-    /// Has a listener told of its end, and of what broke it off, if it was not the client.
+    /// Registers a listener for the end of the response. It receives any failure other than a
+    /// client disconnect.
     void whenEnded(Consumer<Optional<Exception>> listener) {
         ended = listener;
     }
 
-    /// Sends it in chunks (RFC 9112, §7.1), behind the first, and then its end.
+    /// Sends the remaining chunks and the final chunk (RFC 9112, §7.1).
     ///
-    /// @throws CloseConnectionException when the connection ends with it, or has ended
+    /// @throws CloseConnectionException if the connection is closed or must be closed
     void run(DataWriter writer) {
         Optional<Exception> failure = Optional.empty();
         try {

@@ -9,14 +9,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-/// The name of a request, for whoever looks for it in a log: what the client calls it by
-/// `X-Request-Id`, or a name that no other request of this process has. Every answer carries it.
+/// The id that correlates a request with log lines: the client's `X-Request-Id`, or a generated id
+/// that is unique within this process. Every response includes it.
 public final class RequestId {
 
-    /// The header that it stands in, and of gRPC the metadata.
+    /// The HTTP header and gRPC metadata key.
     public static final HeaderName HEADER = HeaderNames.create("X-Request-Id");
 
-    /// What may stand in a log as it is.
+    /// Matches ids that are safe to log verbatim.
     private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9._:/+=@-]{1,128}");
 
     private static final String PROCESS =
@@ -25,14 +25,14 @@ public final class RequestId {
 
     private RequestId() {}
 
-    /// The client's name for a request if it may be used, else a new one. A token is no name.
+    /// Returns the client's id if it is safe and not a token, otherwise a new one.
     public static String of(Headers headers) {
         return headers.first(HEADER)
                 .filter(id -> SAFE.matcher(id).matches() && Secrets.hidden(id).equals(id))
                 .orElseGet(RequestId::next);
     }
 
-    /// A new name.
+    /// Generates an id.
     static String next() {
         return PROCESS + COUNT.incrementAndGet();
     }

@@ -7,15 +7,14 @@ import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.http1.Http1ConnectionListener;
 import java.time.Duration;
 
-/// How long the request that a connection receives has been on its way, or a large answer. A client
-/// that sends or reads slowly enough would keep its connection for ever, and there are not more
-/// connections than so many.
+/// Times a connection's current request or large response. Without timeouts, slow clients could
+/// occupy the limited connections indefinitely.
 final class RequestTimeouts {
 
-    /// That of the connection whose thread this is.
+    /// The instance for the current thread's connection.
     static final ScopedValue<RequestTimeouts> CURRENT = ScopedValue.newInstance();
 
-    /// Notes when the headers of a request begin and end.
+    /// Records the start and end of request headers.
     static final Http1ConnectionListener LISTENER = new HeadListener();
 
     private static final long NOTHING = Long.MAX_VALUE;
@@ -36,12 +35,12 @@ final class RequestTimeouts {
         this.bodyTimeout = bodyTimeout;
     }
 
-    /// Writes to the connection.
+    /// Returns the connection's writer.
     DataWriter writer() {
         return writer;
     }
 
-    /// Its request is one of HTTP/1.0.
+    /// Marks the request as HTTP/1.0.
     void old() {
         isOld = true;
     }
@@ -51,15 +50,15 @@ final class RequestTimeouts {
         return headDeadlineNanos == NOTHING;
     }
 
-    /// Whether the client of this thread's connection speaks HTTP/1.0: it knows no chunks, so an
-    /// answer of unknown length ends with the connection.
+    /// Whether this thread's client uses HTTP/1.0. It has no chunked encoding, so a response of
+    /// unknown length ends by closing the connection.
     static boolean isFromOldClient() {
         return CURRENT.isBound() && CURRENT.get().isOld;
     }
 
-    /// Marks a body that is being read, or sent, until it is closed.
+    /// Times the transfer of a body until the result is closed.
     ///
-    /// @param timeout how long it may take on a stream, whose connection is not its own
+    /// @param timeout the limit on an HTTP/2 stream, which shares its connection
     static Passage body(Duration timeout) {
         if (!CURRENT.isBound()) {
             return new StreamPassage(timeout);
@@ -69,14 +68,14 @@ final class RequestTimeouts {
         return () -> reception.bodyDeadlineNanos = NOTHING;
     }
 
-    /// A body that is on its way.
+    /// A body transfer in progress.
     @FunctionalInterface
     interface Passage extends AutoCloseable {
         @Override
         void close();
     }
 
-    /// Whether a request should have been there by now, or an answer sent.
+    /// Whether the current request or response is overdue.
     boolean isLate() {
         return isOver(headDeadlineNanos) || isOver(bodyDeadlineNanos);
     }

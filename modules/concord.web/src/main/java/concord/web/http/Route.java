@@ -4,14 +4,13 @@ import io.helidon.http.Method;
 import java.util.Optional;
 import java.util.Set;
 
-/// One operation: a method on a path, the query parameters that it knows, and who answers. A route
-/// of `GET` answers `HEAD` as well.
+/// Binds an HTTP method and path to a handler. A `GET` route also serves `HEAD`.
 ///
 /// @param method the HTTP method
-/// @param path the whole path
-/// @param parameters the names of the query parameters; others are refused
-/// @param handler who answers
-/// @param door who decides what the caller gets; without one everybody is answered alike
+/// @param path the full path
+/// @param parameters the allowed query parameters; others are rejected
+/// @param handler handles requests
+/// @param door authenticates callers; if absent, the route is public
 public record Route(
         Method method,
         PathTemplate path,
@@ -19,43 +18,43 @@ public record Route(
         Handler handler,
         Optional<Authenticator> door) {
 
-    /// What every path of the API begins with; pages for those who look on lie outside.
+    /// The prefix of all API paths. Operator pages are outside it.
     public static final String PREFIX = "/api/v1";
 
-    /// What the paths begin with that say how the member is.
+    /// The prefix of the health check paths.
     static final String HEALTH = PREFIX + "/health";
 
-    /// A route that reads.
+    /// Creates a `GET` route.
     ///
-    /// @param path below [#PREFIX]: literal text with at most one `{segment}` or `{rest...}`
+    /// @param path relative to [#PREFIX], with at most one `{segment}` or `{rest...}`
     public static Route get(String path, Handler handler, String... parameters) {
         return of(Method.GET, path, handler, parameters);
     }
 
-    /// A route that sets.
+    /// Creates a `PUT` route.
     ///
     /// @param path as for [#get]
     public static Route put(String path, Handler handler, String... parameters) {
         return of(Method.PUT, path, handler, parameters);
     }
 
-    /// A route that does something.
+    /// Creates a `POST` route.
     ///
     /// @param path as for [#get]
     public static Route post(String path, Handler handler, String... parameters) {
         return of(Method.POST, path, handler, parameters);
     }
 
-    /// A route that removes.
+    /// Creates a `DELETE` route.
     ///
     /// @param path as for [#get]
     public static Route delete(String path, Handler handler, String... parameters) {
         return of(Method.DELETE, path, handler, parameters);
     }
 
-    /// A page outside of the API.
+    /// Creates a route outside the API.
     ///
-    /// @param path the whole path
+    /// @param path the full path
     public static Route page(String path, Handler handler) {
         return new Route(Method.GET, PathTemplate.of(path), Set.of(), handler, Optional.empty());
     }
@@ -69,7 +68,7 @@ public record Route(
                 Optional.empty());
     }
 
-    /// The same route behind a door: its handler has [Exchange#access].
+    /// Returns an authenticated copy of this route, whose handler can use [Exchange#access].
     public Route behind(Authenticator way) {
         return new Route(method, path, parameters, handler, Optional.of(way));
     }

@@ -30,16 +30,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The table of all routes: finds the one that a request is for, lets it answer, and turns whatever
-/// goes wrong into an error envelope.
+/// Dispatches requests to routes and converts failures to error envelopes.
 ///
-/// It does the work of Helidon's own routing, which compares normalised paths and would make one
-/// key of `a//b` and `a/b`.
+/// This replaces Helidon's routing, which normalizes paths and would treat the keys `a//b` and
+/// `a/b` as equal.
 public final class Routes {
 
     private final System.Logger log = System.getLogger("concord.web");
 
-    /// Those of HTTP itself (RFC 9110, RFC 5789); whoever counts requests has no room for more.
+    /// The standard methods (RFC 9110, RFC 5789). Only these are reported, to bound metric
+    /// cardinality.
     private static final Set<Method> METHODS =
             Set.of(
                     Method.GET,
@@ -52,7 +52,7 @@ public final class Routes {
                     Method.TRACE,
                     Method.PATCH);
 
-    /// The route of what is not there.
+    /// The route name of unmatched requests.
     private static final String UNKNOWN = "";
 
     private final List<Route> routes;
@@ -64,14 +64,13 @@ public final class Routes {
     private final LiveAnswers live = new LiveAnswers();
     private volatile boolean closing;
 
-    /// A table of these routes. Where several fit a path, the most particular one comes first.
+    /// Creates a routing table. If several routes match a path, the most specific wins.
     ///
-    /// @param unrouted answers for requests whose body turns out to be broken
-    /// @param observer sees every request
-    /// @param room what the bodies of all requests may take
-    /// @param bodyMaxBytes up to which length a body that nobody wants is read, for the sake of the
-    ///   next request behind it
-    /// @param bodyTimeout how long a body may be on its way, and an answer that takes room
+    /// @param unrouted builds the responses for malformed bodies
+    /// @param observer observes every request
+    /// @param room the memory budget shared by all requests
+    /// @param bodyMaxBytes the largest unread body that is drained to keep the connection reusable
+    /// @param bodyTimeout the time allowed to receive a body or send a large response
     public Routes(
             List<Route> routes,
             UnroutedFailures unrouted,
@@ -90,8 +89,7 @@ public final class Routes {
         this.bodyTimeout = bodyTimeout;
     }
 
-    /// From now on every answer of HTTP/1.1 asks its client to let go of the connection. Those that
-    /// go on end.
+    /// Ends open-ended responses and adds `Connection: close` to all further HTTP/1.1 responses.
     public void close() {
         closing = true;
         live.close();
@@ -99,7 +97,7 @@ public final class Routes {
 
     /// Handles one request.
     ///
-    /// @throws CloseConnectionException when the answer is the last one on this connection
+    /// @throws CloseConnectionException if the connection must close after the response
     public void handle(ServerRequest request, ServerResponse response) {
         Sight sight = new Sight();
         boolean goesOn = false;
@@ -124,13 +122,12 @@ public final class Routes {
         }
     }
 
-    /// Reads what nobody wanted of a body: the next request begins behind it. Helidon would do it
-    /// too, and wait for ever.
+    /// Drains an unread body to reach the next request. Helidon would do so without a timeout.
     private void skipBody(ServerRequest request) {
         try (var _ = RequestTimeouts.body(bodyTimeout)) {
             request.content().consume();
         } catch (RequestException e) {
-            // The client has reset the stream: it sends no more, and waits for nothing.
+            // The client reset the stream and expects no response.
         } catch (CloseConnectionException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -138,13 +135,13 @@ public final class Routes {
         }
     }
 
-    /// A request that is seen from the moment its route is known.
+    /// Observes a request from the moment its route is known.
     private final class Sight {
 
         private Observation observation = Observation.NONE;
         private Status status = Status.INTERNAL_SERVER_ERROR_500;
 
-        /// @return the trace that it is part of: what its headers say, or what an observer gave it
+        /// @return the request's trace context, from its headers or from an observer
         TraceContext begin(ServerRequest request, String route) {
             TraceContext trace = TraceHeaders.of(request.headers());
             observation =
@@ -174,9 +171,9 @@ public final class Routes {
         }
     }
 
-    /// Answers, and tells the log what there is to tell of the request until all of it is sent.
+    /// Produces and sends the response, with the request's logging context in effect.
     ///
-    /// @param held what the answer holds
+    /// @param held accounts for the memory of the response
     private Answer answer(
             ServerRequest request,
             ServerResponse response,
@@ -212,14 +209,14 @@ public final class Routes {
         return answer;
     }
 
-    /// Whoever does not read an answer that takes room would keep it from all others, so that such
-    /// an answer has as long as a body of a request.
+    /// Applies the body timeout to a response that holds budgeted memory, so that a stalled client
+    /// cannot keep that memory from others.
     private RequestTimeouts.Passage onItsWay(MemoryBudget.Share held) {
         return held.isEmpty() ? () -> {} : RequestTimeouts.body(bodyTimeout);
     }
 
-    /// A connection of HTTP/2 is ended by a frame of its own, and a message must not speak of
-    /// connections (RFC 9113, §8.2.2).
+    /// HTTP/2 closes connections with GOAWAY and forbids connection-specific headers (RFC 9113,
+    /// §8.2.2).
     private static boolean isHttp2(ServerRequest request) {
         return request.prologue().protocolVersion().startsWith("2");
     }
@@ -229,8 +226,7 @@ public final class Routes {
                 && request.headers().containsToken(HeaderValues.CONNECTION_CLOSE);
     }
 
-    /// A body without a length may never end, and a long one not soon, so nobody waits for the next
-    /// request behind it.
+    /// Whether the body is not worth draining, because its length is unknown or too large.
     private boolean isEndless(ServerRequest request) {
         return request.headers().contains(HeaderNames.TRANSFER_ENCODING)
                 || request.headers().contentLength().orElse(0) > bodyMaxBytes;
@@ -253,7 +249,7 @@ public final class Routes {
             sight.status = Status.BAD_REQUEST_400;
             throw e; // Helidon's own
         } catch (RequestException e) {
-            // The body is broken or too long: nobody knows where the next request begins.
+            // The body is malformed or too large, so the start of the next request is unknown.
             return unrouted.failure(e.status(), e.getMessage()).answer().asLast();
         } catch (RuntimeException | Error e) {
             logBug(request, e);
@@ -261,10 +257,10 @@ public final class Routes {
         }
     }
 
-    /// What a request is for.
+    /// The result of routing a request.
     ///
-    /// @param route what it is seen as; empty for what is not there
-    /// @param work makes the answer, which may hold something
+    /// @param route the route name for observers; empty if none matched
+    /// @param work produces the response and may reserve memory for it
     private record Aim(String route, Function<MemoryBudget.Share, Answer> work) {}
 
     private static Aim refusal(String route, RuntimeException why) {
@@ -298,7 +294,7 @@ public final class Routes {
                     return new Aim(name, held -> run(route, parameter.get(), request, held));
                 }
                 if (route.path().isSubResource() && !answers(route.path(), prologue.method())) {
-                    // Not for what takes the rest of the path: `PUT …/ttl` would set a key that
+                    // Do not fall back to the catch-all route: `PUT …/ttl` would set a key that
                     // `GET …/ttl` does not read.
                     return refusal(
                             name, refused(prologue.method(), path, route.path()).exception());
@@ -308,8 +304,8 @@ public final class Routes {
         return refusal(UNKNOWN, refused(prologue.method(), path).exception());
     }
 
-    /// The path of a request, without the scheme and the host that it may have before it (RFC 9112,
-    /// §3.2.2): all hosts are this one.
+    /// Returns the request path, ignoring the scheme and host of an absolute-form target (RFC 9112,
+    /// §3.2.2).
     private static String path(HttpPrologue prologue) {
         String target = prologue.uriPath().rawPath();
         int scheme = target.startsWith("/") ? -1 : target.indexOf("://");
@@ -354,7 +350,7 @@ public final class Routes {
                 : Failure.methodNotAllowed(method.text(), allowed);
     }
 
-    /// An answer broke off, which is a bug unless the store said why.
+    /// Logs an aborted response as a bug, unless the store reported the cause.
     private void logBroken(String method, Exception e) {
         if (!(e.getCause() instanceof ConcordException)) {
             logBug(method, e);
@@ -366,7 +362,7 @@ public final class Routes {
     }
 
     private void logBug(String method, Throwable e) {
-        // Without the path: it may hold a key, and keys are the users' business.
+        // Omit the path: it may contain a key, which is user data.
         String what = method + ", request " + CurrentRequest.get().id();
         log.log(ERROR, "Internal error in " + what + ".", e);
     }

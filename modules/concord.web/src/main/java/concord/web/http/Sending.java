@@ -20,17 +20,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 
-/// Sends an [Answer]: compressed where that helps and the client takes it, without a body to
+/// Sends an [Answer], compressed if that helps and the client accepts it, and without a body for
 /// `HEAD`.
 ///
-/// An answer that breaks off while it is made ends the connection without an end of the body, so
-/// that no client takes a part for the whole.
+/// If a streamed response fails, the connection closes without terminating the body, so that the
+/// client can detect the truncation.
 final class Sending {
 
-    /// Up to here one write of everything is cheaper than several.
+    /// Up to this size, one combined write is cheaper than several.
     private static final int SMALL_BYTES = 32 << 10;
 
-    /// What is smaller gains nothing by compression: it fits into one packet anyway.
+    /// Smaller bodies fit in one packet, so compression gains nothing.
     private static final int COMPRESSED_FROM_BYTES = 1 << 10;
 
     private final ServerRequest request;
@@ -53,7 +53,8 @@ final class Sending {
         }
     }
 
-    /// Whether an answer may go on without its request: in chunks, on a connection of its own.
+    /// Whether the response can detach from its request. That needs chunked encoding and an
+    /// unshared connection.
     private static boolean mayGoOn() {
         return RequestTimeouts.CURRENT.isBound() && !RequestTimeouts.isFromOldClient();
     }
@@ -84,7 +85,7 @@ final class Sending {
         end();
     }
 
-    /// Sends the beginning; the rest is for the connection to send, which the request leaves.
+    /// Sends the start of the response and hands the rest to the connection.
     private void begin(Body.Live body, boolean isLast) {
         try {
             OutputStream out = response.outputStream();
@@ -118,12 +119,11 @@ final class Sending {
         write(body.source(), body.writer(), () -> stream(compressed), this::end);
     }
 
-    /// Writes a body, and its end only when all of it is written: so it says that the body is
-    /// whole.
+    /// Writes a body and terminates it only on success, so that the terminator proves it complete.
     ///
-    /// @param source closed in any case
-    /// @throws CloseConnectionException when the client has gone, or, as a [BrokenOffException],
-    ///   when the body could not be made
+    /// @param source always closed
+    /// @throws CloseConnectionException if the client has disconnected; a [BrokenOffException] if
+    ///     producing the body failed
     static void write(
             AutoCloseable source, Body.Writer writer, Supplier<OutputStream> to, Runnable end) {
         try (AutoCloseable _ = source) {
@@ -142,7 +142,7 @@ final class Sending {
         }
     }
 
-    /// Where a body goes that is sent in pieces.
+    /// Returns the output stream for a streamed body.
     private OutputStream stream(boolean compressed) {
         OutputStream pieces = response.outputStream();
         if (!compressed) {
@@ -155,8 +155,8 @@ final class Sending {
         }
     }
 
-    /// Sends the end of a body. To close Helidon's stream does not: that is for its routing to do,
-    /// which never comes to it when the connection is to be closed.
+    /// Terminates the body. Closing Helidon's stream does not: its routing does that, but skips the
+    /// step when the connection is closing.
     private void end() {
         ((RoutingResponse) response).commit();
     }
@@ -178,8 +178,7 @@ final class Sending {
         return bytes.toByteArray();
     }
 
-    /// Whether `Accept-Encoding` names gzip, or else anything, without forbidding it (RFC 9110
-    /// §12.5.3).
+    /// Whether `Accept-Encoding` allows gzip, by name or by wildcard (RFC 9110 §12.5.3).
     private boolean takesGzip() {
         if (RequestTimeouts.isFromOldClient()) {
             return false; // what is compressed while it is sent has no length
@@ -192,7 +191,7 @@ final class Sending {
         return takes(accepted, "gzip").or(() -> takes(accepted, "*")).orElse(false);
     }
 
-    /// @return empty when the coding is not named
+    /// @return empty if the coding is not listed
     private static Optional<Boolean> takes(String accepted, String coding) {
         return Arrays.stream(accepted.split(",", -1))
                 .map(it -> it.split(";", -1))

@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// A body that is being read from a stream of HTTP/2, or sent to one. Its connection carries
-/// others, and is not cut for its sake: when it takes too long, who reads or sends it is
-/// interrupted. Helidon takes that for the end of a body that is read, so the closing of this has
-/// to say that it was none.
+/// Times a body transfer on an HTTP/2 stream. The connection is shared, so a timeout interrupts the
+/// transferring thread instead of closing it. Helidon mistakes the interrupt for the end of the
+/// request body, so [#close] reports the timeout.
 final class StreamPassage implements RequestTimeouts.Passage {
 
     private final Thread worker = Thread.currentThread();
@@ -34,8 +33,7 @@ final class StreamPassage implements RequestTimeouts.Passage {
         }
     }
 
-    /// @throws CloseConnectionException when the body was not through in time, which ends the
-    ///   stream
+    /// @throws CloseConnectionException if the transfer timed out, which ends the stream
     @Override
     public void close() {
         synchronized (this) {

@@ -6,8 +6,8 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import java.util.Optional;
 
-/// The trace that a request, or a call in its metadata, says that it is part of: `traceparent` and
-/// `tracestate` (W3C Trace Context, §3).
+/// Parses `traceparent` and `tracestate` from HTTP headers or gRPC metadata (W3C Trace Context,
+/// §3).
 public final class TraceHeaders {
 
     private static final HeaderName PARENT = HeaderNames.create("traceparent");
@@ -15,14 +15,14 @@ public final class TraceHeaders {
 
     private TraceHeaders() {}
 
-    /// The trace, or none where the headers name none, or are not as they should be.
+    /// Returns the trace context, which is empty if the headers are missing or malformed.
     public static TraceContext of(Headers headers) {
         return headers.contains(PARENT)
                 ? TraceContext.of(headers.first(PARENT), state(headers))
                 : TraceContext.NONE;
     }
 
-    /// It may come in several headers, which are one list (§3.3).
+    /// Joins multiple `tracestate` headers into one list (§3.3).
     private static Optional<String> state(Headers headers) {
         return headers.contains(STATE)
                 ? Optional.of(String.join(",", headers.get(STATE).allValues()))

@@ -9,8 +9,8 @@ import io.helidon.webserver.http.ServerResponse;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/// An answer of unknown length to a client of HTTP/1.0, which ends with its connection: Helidon
-/// sends such answers in chunks alone.
+/// Sends a close-delimited response to an HTTP/1.0 client. Helidon supports only chunked encoding
+/// for bodies of unknown length.
 final class Unchunked extends OutputStream {
 
     private final DataWriter connection;

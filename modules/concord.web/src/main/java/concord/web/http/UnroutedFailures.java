@@ -8,19 +8,19 @@ import io.helidon.webserver.http.DirectHandlers;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Answers what goes wrong before a request reaches the routes, or while its body is read: broken
-/// HTTP, headers or bodies that are too long.
+/// Responds to errors that occur before routing or while a body is read: malformed HTTP, and
+/// oversized headers or bodies.
 public final class UnroutedFailures implements DirectHandler {
 
-    /// The longest request line: a key whose every byte is percent-encoded, and a query.
+    /// The request line limit, which fits a fully percent-encoded key and a query.
     public static final int REQUEST_LINE_MAX_BYTES = 8 << 10;
 
-    /// The most bytes of all headers together.
+    /// The limit on the total size of the headers.
     public static final int HEADERS_MAX_BYTES = 16 << 10;
 
     private static final String NOT_HTTP = "malformed HTTP/1.1 request";
 
-    /// How Helidon's messages begin for which it has no status.
+    /// Prefixes of Helidon error messages that have no distinct status.
     private static final String HEADERS_TOO_LONG = "Header size exceeded";
 
     private static final Status HEADERS_TOO_LARGE =
@@ -30,12 +30,12 @@ public final class UnroutedFailures implements DirectHandler {
 
     private final long bodyMaxBytes;
 
-    /// @param bodyMaxBytes what the listener refuses longer bodies than
+    /// @param bodyMaxBytes the listener's body size limit
     public UnroutedFailures(long bodyMaxBytes) {
         this.bodyMaxBytes = bodyMaxBytes;
     }
 
-    /// Itself for every kind of event.
+    /// Registers this handler for every event type.
     public DirectHandlers handlers() {
         var builder = DirectHandlers.builder();
         Arrays.stream(EventType.values()).forEach(type -> builder.addHandler(type, this));
@@ -49,8 +49,8 @@ public final class UnroutedFailures implements DirectHandler {
             Status status,
             ServerResponseHeaders headers,
             @Nullable String message) {
-        // What routes throw never comes here, so what Helidon takes for a bug is HTTP that its
-        // parser did not expect, such as a method in no ASCII.
+        // Exceptions from routes never reach this point, so an internal error means input that
+        // Helidon's parser did not expect, such as a non-ASCII method.
         Answer answer =
                 type == EventType.INTERNAL_ERROR
                         ? notHttp("").answer()
@@ -65,7 +65,7 @@ public final class UnroutedFailures implements DirectHandler {
                 .build();
     }
 
-    /// What a status of Helidon's own means here.
+    /// Converts a Helidon status to a failure.
     Failure failure(Status status, @Nullable String message) {
         if (status.code() == Status.REQUEST_ENTITY_TOO_LARGE_413.code()) {
             return Failure.bodyTooLarge(bodyMaxBytes);
@@ -99,7 +99,7 @@ public final class UnroutedFailures implements DirectHandler {
         return Failure.of(new ConcordException.InvalidRequest(NOT_HTTP + details));
     }
 
-    /// Helidon's own hint at its log is of no use to a client.
+    /// Drops Helidon's reference to the server log, which does not help a client.
     private static String details(@Nullable String message) {
         return message == null || message.isBlank() || message.contains("see server log")
                 ? ""

@@ -11,11 +11,11 @@ import io.helidon.webserver.Router;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
-/// A connection that is read and written by others.
+/// A connection context with a replaced reader and writer.
 ///
-/// @param context the connection
-/// @param dataReader what it is read by
-/// @param dataWriter what it is written by
+/// @param context the original context
+/// @param dataReader the reader to use
+/// @param dataWriter the writer to use
 public record WrappedContext(
         ConnectionContext context, DataReader dataReader, DataWriter dataWriter)
         implements ConnectionContext {

@@ -1,6 +1,5 @@
-/// HTTP as the routes see it: a table of routes, what came in, and what goes out. It knows Helidon
-/// and no operation of the store.
+/// HTTP routing, requests and responses. Depends on Helidon, but on no store operation.
 ///
-/// A handler gets an [Exchange] and returns an [Answer]. Whatever it throws becomes a [Failure],
-/// and so an error envelope, in one place.
+/// A handler receives an [Exchange] and returns an [Answer]. Exceptions are converted to a
+/// [Failure], and then to an error envelope, in one place.
 package concord.web.http;

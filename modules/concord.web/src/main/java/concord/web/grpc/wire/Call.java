@@ -17,12 +17,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A call under way: what its client said beside the message, how long it may take, and whether it
-/// has been ended from outside: by its client, its deadline, or the end of the connection or the
-/// server.
+/// A call in progress: its metadata, deadline and cancellation state. A call is aborted by its
+/// client, its deadline, a lost connection or server shutdown.
 public final class Call {
 
-    /// What is not worth counting.
+    /// Responses up to this size are exempt from the memory budget.
     private static final int SMALL_BYTES = 64 << 10;
 
     private final Headers headers;
@@ -37,7 +36,7 @@ public final class Call {
     private volatile @Nullable Refusal end;
     private volatile Runnable over = () -> {};
 
-    /// @param room takes what the call holds in memory
+    /// @param room accounts for the call's memory
     Call(
             Headers headers,
             CurrentRequest request,
@@ -57,41 +56,41 @@ public final class Call {
         return Math.min(TimeUnit.NANOSECONDS.convert(duration), Long.MAX_VALUE / 2);
     }
 
-    /// The token that the client shows.
+    /// Returns the client's token.
     public Optional<String> token() {
         return Credentials.token(headers);
     }
 
-    /// The call, for whoever writes to a log.
+    /// Returns the request context for logging.
     CurrentRequest request() {
         return request;
     }
 
-    /// Which way the call has come in.
+    /// Returns the origin of the call.
     public Arrival arrival() {
         return arrival;
     }
 
-    /// Takes room for an answer that is about to be made, if it is a large one. It is given back
-    /// when the call is over.
+    /// Reserves memory for a large response until the call completes.
     ///
-    /// @throws concord.core.ConcordException.Overloaded when there is none now
+    /// @throws concord.core.ConcordException.Overloaded if the budget is exhausted
     public void hold(long bytes) {
         if (bytes > SMALL_BYTES) {
             room.take(bytes);
         }
     }
 
-    /// The same for an answer that must not be refused any more: those who come later have to wait.
+    /// Reserves memory for a response that it is too late to reject. This may exceed the budget and
+    /// hold off later requests.
     public void holdAnyway(long bytes) {
         if (bytes > SMALL_BYTES) {
             room.takeAnyway(bytes);
         }
     }
 
-    /// How long the call may still take, if it has a deadline.
+    /// Returns the time left until the deadline, if there is one.
     ///
-    /// @throws RefusalException when it has ended
+    /// @throws RefusalException if the call was aborted
     public Optional<Duration> remaining() {
         check();
         if (deadlineNanos == null) {
@@ -104,9 +103,9 @@ public final class Call {
         return Optional.of(Duration.ofNanos(left));
     }
 
-    /// Goes on, unless the call has ended.
+    /// Checks that the call is still active.
     ///
-    /// @throws RefusalException when it has
+    /// @throws RefusalException if it was aborted
     public void check() {
         Refusal why = end;
         if (why != null) {
@@ -114,7 +113,7 @@ public final class Call {
         }
     }
 
-    /// Lets something be done when the call is ended from outside, at once when it has been.
+    /// Runs an action when the call is aborted, or immediately if it already was.
     public void whenEnded(Runnable action) {
         synchronized (whenEnded) {
             if (end == null) {
@@ -125,21 +124,21 @@ public final class Call {
         action.run();
     }
 
-    /// Lets something be done when the call has its end, whichever. Called by its method.
+    /// Runs an action when the call completes for any reason. Called by the method handler.
     public void whenOver(Runnable action) {
         over = action;
     }
 
-    /// Waits, but not beyond the end of the call.
+    /// Sleeps for the given time, unless the call is aborted first.
     ///
-    /// @throws RefusalException when it has ended
+    /// @throws RefusalException if the call was aborted
     public void pause(Duration time) {
         awaitChange(time.toMillis());
         check();
     }
 
-    /// Lets the deadline end the call, which a stream does not notice by itself. On a thread of its
-    /// own: the one that keeps the time is the only one of the process.
+    /// Schedules an abort at the deadline, which a streaming call would not otherwise notice. The
+    /// abort runs on its own thread, because the whole process shares one timer thread.
     void watchDeadline(Runnable afterwards) {
         if (deadlineNanos == null) {
             return;
@@ -157,7 +156,7 @@ public final class Call {
                         });
     }
 
-    /// The call has its end: nobody waits for the deadline any more.
+    /// Completes the call and cancels its deadline timer.
     void done(Status.Code status) {
         deadline.complete(false);
         observation.ended(status.name());
@@ -170,7 +169,7 @@ public final class Call {
                 "the deadline was exceeded; a write may or may not have taken effect");
     }
 
-    /// Ends the call from outside.
+    /// Aborts the call.
     void end(Refusal why) {
         List<Runnable> actions;
         synchronized (whenEnded) {
@@ -186,7 +185,7 @@ public final class Call {
         actions.forEach(Runnable::run);
     }
 
-    /// Why it was ended from outside, if it was.
+    /// Returns the reason for the abort, if any.
     @Nullable Refusal end() {
         return end;
     }
@@ -195,21 +194,21 @@ public final class Call {
         return Refusal.of(Status.Code.CANCELLED, "the client cancelled the call");
     }
 
-    /// Ends a wait: there is room to send, or the call has ended.
+    /// Wakes the call after a window update or an abort.
     void wake() {
         if (changed.availablePermits() == 0) {
             changed.release();
         }
     }
 
-    /// Waits until [#wake] or for so long.
+    /// Waits for [#wake] or the timeout.
     void awaitChange(long millis) {
         try {
             if (changed.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
                 changed.drainPermits();
             }
         } catch (InterruptedException e) {
-            // Only the end of the connection interrupts, and says so.
+            // An interrupt always means that the connection has closed.
             end(cancelled());
         }
     }

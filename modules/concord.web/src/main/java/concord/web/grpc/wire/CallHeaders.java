@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What the headers of a call say, by the protocol of gRPC over HTTP/2.
+/// Parses the request headers defined by gRPC over HTTP/2.
 final class CallHeaders {
 
     private static final String TYPE = "application/grpc";
@@ -22,7 +22,7 @@ final class CallHeaders {
 
     private CallHeaders() {}
 
-    /// Whether a request is a call at all.
+    /// Whether the request is a gRPC call.
     static boolean isCall(Headers headers) {
         String type = type(headers);
         return type.equals(TYPE) || type.startsWith(TYPE + "+") || type.startsWith(TYPE + ";");
@@ -32,7 +32,7 @@ final class CallHeaders {
         return headers.first(HeaderNames.CONTENT_TYPE).orElse("");
     }
 
-    /// Refuses calls whose messages are not Protocol Buffers, plain or in gzip.
+    /// Rejects calls that do not use Protocol Buffers, either uncompressed or with gzip.
     static void check(Headers headers) {
         String type = type(headers);
         if (type.startsWith(TYPE + "+") && !type.startsWith(TYPE + "+proto")) {
@@ -51,12 +51,12 @@ final class CallHeaders {
         }
     }
 
-    /// Whether messages may be in gzip.
+    /// Whether messages may be gzip-compressed.
     static boolean isGzip(Headers headers) {
         return headers.first(ENCODING).filter(GZIP::equals).isPresent();
     }
 
-    /// How long the call may take.
+    /// Parses `grpc-timeout`.
     static Optional<Duration> timeout(Headers headers) {
         return headers.first(TIMEOUT).map(CallHeaders::timeout);
     }

@@ -1,6 +1,6 @@
 package concord.web.grpc.wire;
 
-/// What was to be sent cannot be: the client has gone. There is nobody to tell.
+/// Thrown when a send fails because the client has disconnected. No status can be returned.
 final class ConnectionLostException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -7,18 +7,17 @@ import io.helidon.common.buffers.BufferData;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Makes messages of the bytes that come: each has a flag, its length and its bytes, and any of
-/// them may be cut anywhere.
+/// Reassembles gRPC messages (flag, length, payload) from bytes that may be split at any point.
 ///
-/// What it holds counts in a [MemoryBudget] until it is let go.
+/// Buffered bytes count against a [MemoryBudget] until they are released.
 final class Deframer {
 
     private static final int PREFIX_BYTES = 5;
 
-    /// The flag of a message that is compressed.
+    /// The flag of a compressed message.
     private static final byte COMPRESSED = 1;
 
-    /// What a message takes at least, as long as it has not all come.
+    /// The minimum buffer size for an incomplete message.
     private static final int FIRST_BYTES = 64;
 
     private final long maxBytes;
@@ -30,19 +29,19 @@ final class Deframer {
     private int length;
     private int filled;
 
-    /// @param maxBytes the longest message that is taken
-    /// @param room what messages take
-    /// @param isGzip whether those that are compressed are in gzip; else none may be
+    /// @param maxBytes the maximum message size
+    /// @param room accounts for buffered messages
+    /// @param isGzip whether gzip is allowed; if false, compressed messages are rejected
     Deframer(long maxBytes, MemoryBudget.Share room, boolean isGzip) {
         this.maxBytes = maxBytes;
         this.room = room;
         this.isGzip = isGzip;
     }
 
-    /// The next message, or null when it has not come whole. Bytes behind it stay in `data`.
+    /// Returns the next message, or null if it is incomplete. Any following bytes stay in `data`.
     ///
-    /// @throws RefusalException when it is too long, or compressed
-    /// @throws concord.core.ConcordException.Overloaded when there is no room for it now
+    /// @throws RefusalException if the message is too large or unexpectedly compressed
+    /// @throws concord.core.ConcordException.Overloaded if the memory budget is exhausted
     byte @Nullable [] next(BufferData data) {
         if (message == null) {
             prefixFilled += read(data, prefix, prefixFilled);
@@ -50,7 +49,7 @@ final class Deframer {
                 return null;
             }
             length = checkedLength();
-            // A client that announces much and sends little takes little.
+            // Allocate for the bytes received, not for the length announced.
             int first = Math.min(length, Math.max(FIRST_BYTES, 2 * data.available()));
             room.take(first);
             message = new byte[first];
@@ -112,18 +111,18 @@ final class Deframer {
                 .exception();
     }
 
-    /// The messages that have come are done with.
+    /// Releases the memory of the messages received so far.
     void letGo() {
         room.giveBack();
     }
 
-    /// No more messages are taken, and what has come is done with. Any thread may call it.
+    /// Releases all memory and stops accepting messages. Safe to call from any thread.
     void close() {
         message = null;
         room.close();
     }
 
-    /// Whether a message has begun and not ended.
+    /// Whether a message is partially received.
     boolean isWithin() {
         return message != null || prefixFilled > 0;
     }

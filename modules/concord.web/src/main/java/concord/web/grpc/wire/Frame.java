@@ -2,13 +2,13 @@ package concord.web.grpc.wire;
 
 import java.io.ByteArrayOutputStream;
 
-/// How a frame of HTTP/2 lies in bytes (RFC 9113 §4.1): nine that tell its length, type, flags and
-/// stream, and its payload.
+/// The HTTP/2 frame layout (RFC 9113 §4.1): a nine-byte header with length, type, flags and stream
+/// id, followed by the payload.
 final class Frame {
 
     static final int HEADER_BYTES = 9;
 
-    /// Where its type stands.
+    /// The offset of the type field.
     static final int TYPE_AT = 3;
 
     static final int DATA = 0;
@@ -29,12 +29,12 @@ final class Frame {
 
     private Frame() {}
 
-    /// How long the payload is of the frame that begins here.
+    /// Returns the payload length of the frame at this offset.
     static int length(byte[] bytes, int at) {
         return integer(bytes, at, LENGTH_BYTES);
     }
 
-    /// Where the next frame begins.
+    /// Returns the offset of the next frame.
     static int end(byte[] bytes, int at) {
         return at + HEADER_BYTES + length(bytes, at);
     }
@@ -67,9 +67,9 @@ final class Frame {
         return value;
     }
 
-    /// Writes what a frame begins with.
+    /// Writes a frame header.
     ///
-    /// @param length how long its payload is
+    /// @param length the payload length
     static void begin(ByteArrayOutputStream to, int length, int type, int flags, int stream) {
         to.write(length >>> 16);
         to.write(length >>> 8);
@@ -85,7 +85,7 @@ final class Frame {
         }
     }
 
-    /// Puts an integer in the place of another.
+    /// Overwrites the integer at this offset.
     static void replace(byte[] bytes, int at, int value) {
         for (int i = 0; i < Integer.BYTES; i++) {
             bytes[at + i] = (byte) (value >>> (Integer.SIZE - Byte.SIZE * (i + 1)));

@@ -5,21 +5,20 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// Frames of HTTP/2 that are written together: headers, data and trailers of a short answer are one
-/// write to the socket, not three.
+/// Builds a sequence of HTTP/2 frames, so that the headers, data and trailers of a short response
+/// take one socket write instead of three.
 ///
-/// Headers are literals that no dynamic table remembers (RFC 7541 §6.2.2): each client understands
-/// them, however little it wants to remember.
+/// Headers are literals without indexing (RFC 7541 §6.2.2), which work with any dynamic table size.
 final class Frames {
 
-    /// What a name of ours for a request takes, with that of its field.
+    /// The size of a header field with a generated request id.
     private static final int REQUEST_ID_BYTES = 40;
 
-    /// What the headers of an answer begin with: the dynamic table has no room from now on (§6.3).
-    /// A client that wants a smaller one than usual has to be told so in the first answer (§4.2).
+    /// A dynamic table size update to zero (§6.3), which starts the response headers. A client that
+    /// lowers the table size expects an update in the first response (§4.2).
     static final int NO_TABLE = 0x20;
 
-    /// Where HPACK's static table has the name `:status`.
+    /// The index of `:status` in the HPACK static table.
     private static final int STATUS = 8;
 
     private static final byte[] BEGIN = begin();
@@ -28,7 +27,7 @@ final class Frames {
     private final int streamId;
     private final ByteArrayOutputStream bytes;
 
-    /// @param room about how many bytes there will be
+    /// @param room the estimated size in bytes
     Frames(int streamId, int room) {
         this.streamId = streamId;
         this.bytes = new ByteArrayOutputStream(room);
@@ -42,7 +41,7 @@ final class Frames {
         return block.toByteArray();
     }
 
-    /// A header block. Names are in lower case.
+    /// Encodes a header block. Names must be lowercase.
     private static byte[] block(Map<String, String> fields) {
         var block = new ByteArrayOutputStream();
         fields.forEach((name, value) -> {
@@ -53,14 +52,14 @@ final class Frames {
         return block.toByteArray();
     }
 
-    /// A text that is not Huffman-coded: its length, and its bytes.
+    /// Writes a string literal without Huffman coding.
     static void text(ByteArrayOutputStream block, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         integer(block, 7, bytes.length);
         block.writeBytes(bytes);
     }
 
-    /// An integer that begins with the last bits of a byte whose others are 0 (RFC 7541 §5.1).
+    /// Writes an integer with an N-bit prefix and zero high bits (RFC 7541 §5.1).
     static void integer(ByteArrayOutputStream block, int bits, int value) {
         int most = (1 << bits) - 1;
         if (value < most) {
@@ -75,7 +74,7 @@ final class Frames {
         block.write(left);
     }
 
-    /// The headers that an answer begins with.
+    /// Adds the response headers.
     Frames begin(String requestId) {
         var block = new ByteArrayOutputStream(BEGIN.length + Frame.HEADER_BYTES + REQUEST_ID_BYTES);
         block.writeBytes(BEGIN);
@@ -83,18 +82,18 @@ final class Frames {
         return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
     }
 
-    /// A part of a message.
+    /// Adds a DATA frame with part of a message.
     Frames data(byte[] message, int from, int length) {
         return frame(Frame.DATA, 0, message, from, length);
     }
 
-    /// The trailers of an answer that is complete.
+    /// Adds the trailers of a successful call.
     Frames success() {
         return frame(
                 Frame.HEADERS, Frame.END_HEADERS | Frame.END_STREAM, SUCCESS, 0, SUCCESS.length);
     }
 
-    /// The trailers of a call that is refused.
+    /// Adds the trailers of a failed call.
     Frames refusal(Refusal refusal) {
         var block = new ByteArrayOutputStream();
         block.writeBytes(
@@ -113,7 +112,7 @@ final class Frames {
                 block.size());
     }
 
-    /// The whole answer to a request whose headers are longer than they may be.
+    /// Adds the complete response to a request with oversized headers.
     Frames headersTooLong() {
         var block = new ByteArrayOutputStream();
         block.write(NO_TABLE);
@@ -123,18 +122,17 @@ final class Frames {
         return frame(Frame.HEADERS, flags, block.toByteArray(), 0, block.size());
     }
 
-    /// The end of a stream at once, for both sides.
+    /// Adds an RST_STREAM frame.
     Frames reset(Http2ErrorCode why) {
         return integers(Frame.RST_STREAM, why.code());
     }
 
-    /// More room for what the client sends, on the connection when the stream is 0.
+    /// Adds a WINDOW_UPDATE frame; on stream 0 it applies to the connection.
     Frames room(int more) {
         return integers(Frame.WINDOW_UPDATE, more);
     }
 
-    /// Tells the client to send its next requests on another connection. The last stream that
-    /// counts is filled in by [Streams].
+    /// Adds a GOAWAY frame. [Streams] fills in the last stream id.
     Frames goAway() {
         return integers(Frame.GOAWAY, 0, Http2ErrorCode.NO_ERROR.code());
     }

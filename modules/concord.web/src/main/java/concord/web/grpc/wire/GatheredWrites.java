@@ -10,22 +10,22 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What all calls of a connection write, gathered: a thread of the connection sends what has come
-/// together while it sent the last of it. One call alone is sent at once; of many, dozens of frames
-/// are one write to the socket, and none of the calls waits for it.
+/// Coalesces the writes of all calls on a connection. A sender thread writes everything that
+/// accumulated during its previous write. A lone call is sent immediately; under load, dozens of
+/// frames share one socket write, and no call waits for it.
 ///
-/// Who writes waits while more than [#ROOM_BYTES] are there, so a client that reads slowly costs no
-/// more than twice that. A write that fails is told to all who write afterwards.
+/// Writers block while more than [#ROOM_BYTES] are pending, so a slow client costs at most twice
+/// that. After a write fails, all later writes fail.
 final class GatheredWrites implements WholeWriter {
 
     static final int ROOM_BYTES = 128 << 10;
 
-    /// Sees, and may change, what is written.
+    /// Inspects and may modify outgoing bytes.
     interface Look {
 
-        /// Called with what is about to be written.
+        /// Called before the bytes are written.
         ///
-        /// @param bytes has the write from an index to the one before another
+        /// @param bytes holds the data between `from` (inclusive) and `to` (exclusive)
         void at(byte[] bytes, int from, int to);
     }
 
@@ -41,7 +41,7 @@ final class GatheredWrites implements WholeWriter {
     private byte[] gathered = new byte[FIRST_BYTES];
     private int length;
 
-    /// What is being sent; the sender's own.
+    /// The buffer being sent, confined to the sender thread.
     private byte[] sending = new byte[FIRST_BYTES];
 
     private @Nullable Thread sender;
@@ -50,8 +50,8 @@ final class GatheredWrites implements WholeWriter {
     private boolean ended;
     private @Nullable RuntimeException failure;
 
-    /// @param socket takes one write after the other
-    /// @param look is taken at every write
+    /// @param socket receives the writes sequentially
+    /// @param look inspects every write
     GatheredWrites(DataWriter socket, Look look) {
         this.socket = socket;
         this.look = look;
@@ -72,9 +72,9 @@ final class GatheredWrites implements WholeWriter {
         }
     }
 
-    /// Waits for bytes and takes all that are there, for the sender alone.
+    /// Waits for pending bytes and moves them all to the sender's buffer.
     ///
-    /// @return how many there are; 0 when there will be none any more
+    /// @return the number of bytes, or 0 once the writer is closed
     private int take() throws InterruptedException {
         lock.lock();
         try {
@@ -141,7 +141,7 @@ final class GatheredWrites implements WholeWriter {
         }
     }
 
-    /// Sends what is there, unless the client takes nothing for a second, and ends.
+    /// Flushes pending bytes and closes. Gives up if the client reads nothing for a second.
     @Override
     public void close() {
         lock.lock();

@@ -42,16 +42,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Connections of HTTP/2, on which requests with the content type of gRPC are calls. All others go
-/// to the routes of HTTP.
+/// Handles HTTP/2 connections. Requests with the gRPC content type become calls; all others go to
+/// the HTTP routes.
 ///
-/// Helidon does not tell a stream that its connection has ended, takes a connection with a long
-/// call for idle, and tells clients that it has heard none of their requests when it ends one. So
-/// the [Streams] and the calls of each connection are kept here, and it is ended from here.
+/// Helidon does not notify streams when their connection closes, treats a connection with a long
+/// call as idle, and sends a GOAWAY that claims no request was processed. This class therefore
+/// tracks the [Streams] and calls of each connection and closes it itself.
 public final class GrpcConnections implements ServerConnectionSelector, Http2SubProtocolSelector {
 
-    /// How long a client that has been told to go away, and has all answers, may take to close its
-    /// connection. What it sends to one that is closed makes TCP drop what is on the way to it.
+    /// The grace period for a client to close the connection after GOAWAY and its last response.
+    /// Data sent to a closed socket causes a TCP reset, which discards responses in transit.
     private static final long FAREWELL_MILLIS = 200;
 
     private final ServerConnectionSelector http2;
@@ -62,14 +62,14 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
     private final RequestObserver observer;
     private final MemoryBudget room;
 
-    /// By their contexts, each of which is one object, and equal to itself alone.
+    /// Keyed by context; contexts have identity equality.
     private final Map<ConnectionContext, Connection> connections = new ConcurrentHashMap<>();
 
-    /// @param methods all that can be called
-    /// @param messageMaxBytes the longest request that is taken
-    /// @param messageTimeout how long it may be on its way
-    /// @param observer sees every call
-    /// @param room what all requests may take
+    /// @param methods the gRPC methods
+    /// @param messageMaxBytes the maximum size of a request message
+    /// @param messageTimeout the time allowed to receive one
+    /// @param observer observes every call
+    /// @param room the memory budget shared by all requests
     public GrpcConnections(
             Http2Config config,
             Collection<Method<?, ?>> methods,
@@ -122,7 +122,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         return connection;
     }
 
-    /// How many calls are under way.
+    /// Returns the number of calls in flight.
     public int calls() {
         return connections.values().stream().mapToInt(it -> it.calls.size()).sum();
     }
@@ -251,7 +251,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             }
         }
 
-        /// Asked by Helidon every few seconds, and so the time to look at the calls too.
+        /// Helidon polls this every few seconds, so it also checks the calls for timeouts.
         @Override
         public Duration idleTime() {
             calls.forEach(LiveStream::look);
@@ -267,8 +267,8 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             }
         }
 
-        /// Tells the client to go away, ends what would not end by itself, and lets the client have
-        /// its answers.
+        /// Starts a graceful shutdown: sends GOAWAY, ends open-ended streams and lets other calls
+        /// finish.
         private void leave() {
             try {
                 writes.writeNow(BufferData.create(new Frames(0, 32).goAway().toByteArray()));
@@ -287,7 +287,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                             Thread::startVirtualThread));
         }
 
-        /// Ends the connection if the client has not done so, as most do.
+        /// Closes the connection unless the client already has, as most do.
         private void end() {
             writes.close();
             http2.close(true);

@@ -19,10 +19,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A call on its stream of HTTP/2: takes its messages, runs its method and ends it with a status.
+/// Runs a call on an HTTP/2 stream: receives its messages, invokes the method and sends the status.
 ///
-/// Messages come, and the method runs, on the stream's own thread. A reset, more room to send and
-/// the end of the connection are told by the thread of the connection, the deadline by another.
+/// Messages are received and handled on the stream's thread. Resets, window updates and connection
+/// loss arrive on the connection's thread, and the deadline on a third.
 final class GrpcStream implements LiveStream {
 
     private static final System.Logger LOG = System.getLogger("concord.web");
@@ -37,10 +37,10 @@ final class GrpcStream implements LiveStream {
     private final Consumer<LiveStream> atEnd;
     private final Thread thread = Thread.currentThread();
 
-    /// The request of a client that sends one.
+    /// The request, if the client does not stream.
     private byte @Nullable [] request;
 
-    /// The response of a server that sends one.
+    /// The response, if the server does not stream.
     private byte @Nullable [] response;
 
     private boolean running;
@@ -48,12 +48,12 @@ final class GrpcStream implements LiveStream {
     private volatile boolean heardAll;
     private volatile boolean gone;
 
-    /// By when the message that is awaited has to be there. A client that sends several may think
-    /// as long as it likes before it begins the next.
+    /// The deadline for the message being received. A streaming client may pause indefinitely
+    /// between messages.
     private volatile long messageDeadlineNanos = NOTHING;
 
-    /// @param messageTimeout how long a message of the client may take
-    /// @param atEnd takes the stream when nobody needs to end it from outside any more
+    /// @param messageTimeout the time allowed to receive a message
+    /// @param atEnd called when the connection can stop tracking the stream
     GrpcStream(
             Method<?, ?> method,
             Call call,
@@ -121,7 +121,7 @@ final class GrpcStream implements LiveStream {
         lose();
     }
 
-    /// Ends the call of a client that can no longer be told anything.
+    /// Aborts the call when no status can be sent to the client.
     private void lose() {
         gone = true;
         atEnd.accept(this);
@@ -142,7 +142,7 @@ final class GrpcStream implements LiveStream {
                     Refusal.of(
                             ErrorCode.CLUSTER_UNAVAILABLE,
                             "the server is shutting down; use another member"));
-            // This client may take nothing, and whoever stops the server waits for no client.
+            // The client may not be reading, and shutdown must not wait for it.
             Thread.startVirtualThread(this::finishUnlessRunning);
         }
     }
@@ -178,9 +178,9 @@ final class GrpcStream implements LiveStream {
         return finished;
     }
 
-    /// Takes what has come and answers it as far as it can be.
+    /// Consumes received data and handles any complete messages.
     ///
-    /// @return why the call is refused; null when it goes on, or has its answer
+    /// @return the failure, or null if the call continues or has succeeded
     private @Nullable Refusal answer(BufferData data, boolean last) {
         try {
             for (byte[] it = deframer.next(data); it != null; it = deframer.next(data)) {
@@ -200,7 +200,7 @@ final class GrpcStream implements LiveStream {
             gone = true;
             return Call.cancelled();
         } catch (RuntimeException e) {
-            // What a method meets when it is ended from outside is not why.
+            // Report the reason for the abort, not the exception it caused in the handler.
             Refusal end = call.end();
             return end != null ? end : refusal(e);
         }
@@ -320,8 +320,8 @@ final class GrpcStream implements LiveStream {
         }
     }
 
-    /// Ends a call that was ended from outside, when no method of it runs that would do so. Waits
-    /// for the client to take what is sent, so never on a thread that others need.
+    /// Finishes an aborted call, unless a running handler will. This can block on the client, so it
+    /// must not run on a shared thread.
     private void finishUnlessRunning() {
         synchronized (this) {
             if (running) {
@@ -334,7 +334,7 @@ final class GrpcStream implements LiveStream {
         }
     }
 
-    /// Whether this is the one who ends the call.
+    /// Marks the call as finished; returns true only for the first caller.
     private boolean finished(Status.Code status) {
         synchronized (this) {
             if (finished) {

@@ -7,19 +7,19 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 
-/// Takes messages out of gzip.
+/// Decompresses gzip messages.
 final class Gzip {
 
     private static final int FIRST_BYTES = 1024;
 
     private Gzip() {}
 
-    /// The message that was compressed to these bytes.
+    /// Decompresses a message.
     ///
-    /// @param maxBytes the longest message that is taken
-    /// @param room what it takes, as far as it has come
-    /// @throws RefusalException when it is longer, or no gzip
-    /// @throws concord.core.ConcordException.Overloaded when there is no room for it now
+    /// @param maxBytes the maximum decompressed size
+    /// @param room accounts for the output as it grows
+    /// @throws RefusalException if the message is too large or not valid gzip
+    /// @throws concord.core.ConcordException.Overloaded if the memory budget is exhausted
     static byte[] message(byte[] compressed, long maxBytes, MemoryBudget.Share room) {
         byte[] message = new byte[FIRST_BYTES];
         int length = 0;

@@ -11,23 +11,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The header blocks of one side (HPACK, RFC 7541), written out: a field that it takes from its
-/// dynamic table is put in place of the index, and nothing is left to be remembered.
+/// Rewrites one peer's HPACK header blocks (RFC 7541) so that they need no dynamic table.
+/// References to the table become literals without indexing, and the reader's table stays empty.
 ///
-/// So the dynamic table here is the only one that counts, and that of the reader stays empty. Names
-/// of pseudo-headers that are spelled, as all clients on the C core of gRPC do, become indices of
-/// the static table: Helidon understands no others.
+/// Literal pseudo-header names, which all clients based on gRPC's C core send, become static table
+/// indices, the only form that Helidon accepts.
 final class HeaderBlocks {
 
-    /// The size of the table (§4.2), which our SETTINGS do not change.
+    /// The default dynamic table size (§4.2), which the server's SETTINGS do not change.
     private static final int TABLE_MAX_BYTES = 4096;
 
-    /// Added to the name and the value for the size of a field there (§4.1).
+    /// The overhead per table entry (§4.1).
     private static final int OVERHEAD_BYTES = 32;
 
     private static final int FIELDS_MAX = TABLE_MAX_BYTES / OVERHEAD_BYTES;
 
-    /// Of the static table (appendix A), whose first index is 1.
+    /// The names in the static table (appendix A), which is indexed from 1.
     private static final List<String> STATIC_NAMES =
             List.of(
                     """
@@ -45,20 +44,20 @@ final class HeaderBlocks {
                     """
                             .split(" "));
 
-    /// How a field begins that is an index, one that is to be remembered, and a new size.
+    /// The bit patterns for an indexed field, a literal with indexing, and a table size update.
     private static final int INDEXED = 0x80;
 
     private static final int REMEMBERED = 0x40;
     private static final int RESIZED = 0x20;
 
-    /// @param nameIndex where the static table has the name; 0 when it has to be spelled
+    /// @param nameIndex the name's index in the static table, or 0 for a literal name
     private record Field(int nameIndex, String name, String value) {
 
         int size() {
             return name.length() + value.length() + OVERHEAD_BYTES;
         }
 
-        /// As a literal that is not remembered (§6.2.2).
+        /// Writes the field as a literal without indexing (§6.2.2).
         void writeTo(ByteArrayOutputStream block) {
             Frames.integer(block, 4, nameIndex);
             if (nameIndex == 0) {
@@ -71,7 +70,7 @@ final class HeaderBlocks {
     private final Http2HuffmanDecoder huffman = Http2HuffmanDecoder.create();
     private final int maxBytes;
 
-    /// The dynamic table, newest first: a ring that begins at `newest`.
+    /// The dynamic table, as a ring buffer that starts at `newest`.
     private final @Nullable Field[] table = new Field[FIELDS_MAX];
 
     private int newest;
@@ -82,16 +81,16 @@ final class HeaderBlocks {
     private byte[] block = {};
     private int at;
 
-    /// @param maxBytes how long a block may be when it is written out
+    /// @param maxBytes the maximum size of an expanded block
     HeaderBlocks(int maxBytes) {
         this.maxBytes = maxBytes;
     }
 
-    /// Writes the next block of the connection out. Each has to come here, also that of a refused
-    /// call: later ones refer to what it lets be remembered.
+    /// Expands the connection's next block. Every block must pass through here, even for a rejected
+    /// call, because later blocks refer to its table entries.
     ///
-    /// @return null when it is too long
-    /// @throws Http2Exception when it is broken, and all that follows with it
+    /// @return null if the result is too large
+    /// @throws Http2Exception if the block is malformed, which also invalidates all later blocks
     byte @Nullable [] writtenOut(byte[] encoded) {
         block = encoded;
         at = 0;
@@ -128,9 +127,9 @@ final class HeaderBlocks {
         return result.size() > maxBytes ? null : result.toByteArray();
     }
 
-    /// Reads a field with a value of its own.
+    /// Reads a literal field.
     ///
-    /// @param bits how many of its first byte the index of its name has
+    /// @param bits the prefix length of the name index
     private Field literal(int bits) {
         int index = integer(bits);
         if (index > STATIC_NAMES.size()) {
@@ -152,7 +151,7 @@ final class HeaderBlocks {
         return field;
     }
 
-    /// One that is larger than the table leaves it empty, which is no error (§4.4).
+    /// Adds a table entry. One larger than the table empties it, which is not an error (§4.4).
     private void remember(Field field) {
         shrink(tableMaxBytes - field.size());
         if (field.size() <= tableMaxBytes) {
@@ -171,7 +170,7 @@ final class HeaderBlocks {
         shrink(bytes);
     }
 
-    /// Forgets the oldest fields until the others take no more than this.
+    /// Evicts the oldest entries until the table fits this size.
     private void shrink(int bytes) {
         while (count > 0 && tableBytes > bytes) {
             count--;
@@ -181,8 +180,7 @@ final class HeaderBlocks {
         }
     }
 
-    /// Reads a text: its length, behind a bit that tells whether it is Huffman-coded, and its bytes
-    /// (§5.2), each of which is a character.
+    /// Reads a string literal, plain or Huffman-coded (§5.2), with one character per byte.
     private String text() {
         boolean coded = at < block.length && block[at] < 0;
         int length = integer(7);
@@ -196,7 +194,7 @@ final class HeaderBlocks {
                 : new String(block, from, length, StandardCharsets.ISO_8859_1);
     }
 
-    /// Reads an integer that begins with the last bits of a byte (§5.1).
+    /// Reads an integer with an N-bit prefix (§5.1).
     private int integer(int bits) {
         int most = (1 << bits) - 1;
         long value = most;

@@ -2,18 +2,18 @@ package concord.web.grpc.wire;
 
 import io.helidon.webserver.http2.spi.Http2SubProtocolSelector.SubProtocolHandler;
 
-/// A stream as its connection sees it, until its client has ended it as well.
+/// A stream that its connection tracks until both sides have closed it.
 sealed interface LiveStream extends SubProtocolHandler permits GrpcStream, RefusedStream {
 
-    /// The connection has ended: lets the stream's thread go.
+    /// Releases the stream's thread after the connection has closed.
     void connectionLost();
 
-    /// The server stops: ends what would not end by itself.
+    /// Ends an open-ended call at server shutdown.
     void stop();
 
-    /// Ends the call if its client has not sent a message whole in time. Asked now and then.
+    /// Fails the call if a message is overdue. Called periodically.
     void look();
 
-    /// Whether the call has been answered.
+    /// Whether the call has finished.
     boolean isFinished();
 }

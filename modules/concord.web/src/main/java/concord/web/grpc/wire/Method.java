@@ -8,40 +8,40 @@ import io.grpc.MethodDescriptor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/// A method that can be called, and what answers it.
+/// A gRPC method and its handler.
 ///
-/// @param descriptor its name, its kind and its messages
-/// @param parser reads its requests
-/// @param handler answers it
-/// @param patience how it takes a client that does not read
-/// @param <Q> its request
-/// @param <R> its response
+/// @param descriptor the method's name, type and message types
+/// @param parser parses requests
+/// @param handler handles requests
+/// @param patience how long to wait for a stalled client
+/// @param <Q> the request type
+/// @param <R> the response type
 public record Method<Q extends MessageLite, R extends MessageLite>(
         MethodDescriptor<Q, R> descriptor,
         Parser<Q> parser,
         Handler<Q, R> handler,
         Patience patience) {
 
-    /// Answers a request. Runs on a thread of the call's own and may block.
+    /// Handles requests. Runs on the call's own thread and may block.
     ///
-    /// @param <Q> the request
-    /// @param <R> the responses
+    /// @param <Q> the request type
+    /// @param <R> the response type
     @FunctionalInterface
     public interface Handler<Q, R> {
 
-        /// Answers one request: of a client that streams, one after the other. The call ends after
-        /// the last one.
+        /// Handles one request. Streamed requests are handled sequentially, and the call ends after
+        /// the last.
         ///
-        /// @param answers takes each response, and waits until the client has room for it
+        /// @param answers sends a response, blocking on flow control
         void answer(Call call, Q request, Consumer<R> answers);
     }
 
     /// How long to wait for a client that does not read.
     public enum Patience {
-        /// A minute: what the handler holds is wanted by others, or the client sends on meanwhile,
-        /// which holds up its connection.
+        /// One minute: the handler holds shared resources, or the client keeps sending and would
+        /// block its connection.
         A_MINUTE,
-        /// As long as the call lives: the handler holds nothing.
+        /// No limit: the handler holds no shared resources.
         ENDLESS
     }
 
@@ -79,7 +79,7 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
         return !descriptor.getType().serverSendsOneMessage();
     }
 
-    /// Reads a request and answers it.
+    /// Parses and handles a request.
     void run(Call call, byte[] request, Consumer<R> answers) {
         Q message;
         try {

@@ -8,15 +8,15 @@ import io.helidon.http.http2.Http2ErrorCode;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
-/// What is sent on a stream. A message waits until its client has room for it, so nothing is
-/// gathered here for one that reads slowly.
+/// The sending side of a stream. Sends block on flow control, so nothing is buffered for a slow
+/// client.
 ///
-/// All calls of a connection take its room under one lock: two that both find room left for one
-/// would send more than the client allows, and it would end the connection.
+/// All calls on a connection consume its window under one lock. Otherwise two calls could claim the
+/// same credit and exceed the window, and the client would close the connection.
 final class Outgoing {
 
-    /// The window is looked at anew after such times: nobody tells when that of the whole
-    /// connection opens.
+    /// The bounds of the polling interval. There is no notification when the connection window
+    /// opens.
     private static final long SHORTEST_WAIT_MILLIS = 1;
 
     private static final long LONGEST_WAIT_MILLIS = 100;
@@ -48,9 +48,9 @@ final class Outgoing {
         this.requestId = requestId;
     }
 
-    /// Sends a message of a stream.
+    /// Sends a streamed message.
     ///
-    /// @throws RefusalException when the call ends meanwhile, or the client reads nothing
+    /// @throws RefusalException if the call is aborted or the client stalls
     void message(byte[] framed, Call call, Method.Patience patience) {
         int sent = 0;
         long wait = SHORTEST_WAIT_MILLIS;
@@ -100,10 +100,10 @@ final class Outgoing {
         }
     }
 
-    /// Ends a call that has its answer.
+    /// Completes the call successfully.
     ///
-    /// @param last the only message, of a call that has one; sent with everything else at once
-    ///   where there is room
+    /// @param last the response of a unary call; written together with headers and trailers if the
+    ///     window allows
     void success(byte @Nullable [] last, Call call) {
         if (last == null) {
             write(frames(0).success());
@@ -127,7 +127,7 @@ final class Outgoing {
         }
     }
 
-    /// Ends a call that has none. A client that still sends is told that it is not read.
+    /// Fails the call, and resets the stream if the client is still sending.
     void refuse(Refusal refusal) {
         if (withinMessage) {
             write(frames(0).reset(Http2ErrorCode.CANCEL));

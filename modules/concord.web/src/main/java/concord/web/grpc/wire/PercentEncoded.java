@@ -3,11 +3,10 @@ package concord.web.grpc.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/// Messages as gRPC sends them in a trailer: UTF-8, of which all but printable ASCII is
-/// percent-encoded.
+/// Encodes `grpc-message`: UTF-8, with everything except printable ASCII percent-encoded.
 final class PercentEncoded {
 
-    /// Clients refuse a block of headers beyond 8 KiB, and with it the whole call.
+    /// Clients fail the whole call if a header block exceeds 8 KiB.
     private static final int LONGEST_BYTES = 2 << 10;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();

@@ -7,18 +7,18 @@ import io.helidon.common.buffers.DataWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
-/// What Helidon writes to a client, with headers that are written out ([HeaderBlocks]).
+/// Removes dynamic table references from the headers that Helidon sends ([HeaderBlocks]).
 ///
-/// Helidon lets each client remember 4096 bytes of them. One that wants less, or nothing, as nginx
-/// does, would find references to what it does not have, and end the connection.
+/// Helidon assumes a 4096-byte table for every client. A client with a smaller table or none, such
+/// as nginx, would see invalid references and close the connection.
 ///
-/// Takes one frame at a time, in the order in which Helidon makes them.
+/// Expects one frame per write, in the order Helidon produces them.
 final class PlainHeaders implements WholeWriter {
 
     private final DataWriter writer;
     private final HeaderBlocks headers = new HeaderBlocks(Integer.MAX_VALUE);
 
-    /// @param writer takes the frames
+    /// @param writer receives the rewritten frames
     PlainHeaders(DataWriter writer) {
         this.writer = writer;
     }

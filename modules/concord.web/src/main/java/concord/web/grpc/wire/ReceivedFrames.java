@@ -10,23 +10,23 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The frames of a client, as Helidon has to see them.
+/// Filters and rewrites a client's frames before Helidon reads them.
 ///
-/// Header blocks are whole and written out ([HeaderBlocks]). Frames of a stream that is over are
-/// left out: a client that cancels a call may send the rest of it behind the reset, and resets it
-/// once more for each message that was on its way. Helidon ends the connection for that, with all
-/// other calls on it, where only the stream is concerned (RFC 9113 §5.1).
+/// Header blocks are reassembled and expanded ([HeaderBlocks]). Frames for closed streams are
+/// dropped: after cancelling a call, a client may send remaining data and one more reset per
+/// message in flight. Helidon treats this as a connection error and fails all other calls, although
+/// it affects only the stream (RFC 9113 §5.1).
 ///
-/// Each frame is looked at when Helidon asks for it: those before it have had their effect by then,
-/// on which streams are over.
+/// A frame is examined only when Helidon requests it, so that stream states reflect all earlier
+/// frames.
 final class ReceivedFrames {
 
     private static final int PREFACE_BYTES = 24;
     private static final int PRIORITY_BYTES = 5;
     private static final byte[] NOTHING = {};
 
-    /// Headers that are too long are read to their end, so that their request can be refused. Those
-    /// that are so many times too long have none.
+    /// Oversized headers are read in full so that only their request fails, up to this multiple of
+    /// the limit.
     private static final int PATIENCE = 4;
 
     private final DataReader source;
@@ -35,25 +35,25 @@ final class ReceivedFrames {
     private final HeaderBlocks headers;
     private final int headersMaxBytes;
 
-    /// Bytes that have come, and how many of them are done with.
+    /// The received bytes and the read position.
     private byte[] bytes = NOTHING;
 
     private int at;
 
-    /// How many bytes are missing of the frame that goes on, or is left out.
+    /// The remaining bytes of the frame being forwarded or dropped.
     private int rest = PREFACE_BYTES;
 
     private boolean leftOut;
 
-    /// The stream whose headers go on in the next frame, 0 when there is none; whether it ends with
-    /// them, and the part of them that has come.
+    /// The stream that awaits a CONTINUATION frame (0 if none), its END_STREAM flag, and its
+    /// partial header block.
     private int unfinished;
 
     private boolean last;
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
 
-    /// @param answers takes frames for the client that Helidon has no part in
-    /// @param headersMaxBytes how long the headers of a request may be
+    /// @param answers sends frames to the client, bypassing Helidon
+    /// @param headersMaxBytes the maximum size of request headers
     ReceivedFrames(DataReader source, DataWriter answers, Streams streams, int headersMaxBytes) {
         this.source = source;
         this.answers = answers;
@@ -62,12 +62,12 @@ final class ReceivedFrames {
         this.headersMaxBytes = headersMaxBytes;
     }
 
-    /// The frames for Helidon.
+    /// Returns the reader for Helidon.
     DataReader reader() {
         return DataReader.create(this::next);
     }
 
-    /// A frame, or a part of it; null at the end, as Helidon wants it.
+    /// Returns all or part of a frame, or null at end of input, as Helidon expects.
     @SuppressWarnings("NullAway") // Helidon's supplier has no null contract
     private byte[] next() {
         while (true) {
@@ -99,7 +99,7 @@ final class ReceivedFrames {
 
     /// Waits for more bytes.
     ///
-    /// @return false when there are none any more
+    /// @return false at end of input
     private boolean receive() {
         try {
             source.ensureAvailable();
@@ -118,7 +118,7 @@ final class ReceivedFrames {
         return true;
     }
 
-    /// Whether enough has come of the next frame: of headers all.
+    /// Whether enough of the next frame is buffered. Header frames must be complete.
     private boolean isReady() {
         if (bytes.length - at < Frame.HEADER_BYTES) {
             return false;
@@ -142,9 +142,9 @@ final class ReceivedFrames {
                         && Frame.stream(bytes, at) == unfinished;
     }
 
-    /// Takes a frame of headers.
+    /// Consumes a HEADERS or CONTINUATION frame.
     ///
-    /// @return one frame with all of them; nothing when they are not whole, or not for Helidon
+    /// @return one frame with the whole block; empty if the block is incomplete or dropped
     private byte[] collected() {
         int from = at + Frame.HEADER_BYTES;
         int end = Frame.end(bytes, at);
@@ -177,7 +177,7 @@ final class ReceivedFrames {
         return begun(stream, fields);
     }
 
-    /// @param fields null when there are too many
+    /// @param fields null if the headers are too large
     private byte[] begun(int stream, byte @Nullable [] fields) {
         boolean trailers = streams.isOpen(stream);
         if (!streams.begin(stream)) {
@@ -201,7 +201,7 @@ final class ReceivedFrames {
         return frame.toByteArray();
     }
 
-    /// Whether Helidon is not to see the next frame.
+    /// Whether to drop the next frame.
     private boolean isLeftOut() {
         int stream = Frame.stream(bytes, at);
         int length = Frame.length(bytes, at);

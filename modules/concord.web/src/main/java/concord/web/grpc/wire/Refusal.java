@@ -8,23 +8,23 @@ import io.grpc.Status;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Why a call has no answer: the status, the message and the trailers that end it.
+/// The status, message and trailers of a failed call.
 ///
-/// @param status the status of gRPC
-/// @param message what is wrong and what to do, for people
-/// @param trailers details for programs, by their names
+/// @param status the gRPC status
+/// @param message a human-readable description and remedy
+/// @param trailers machine-readable details, by name
 public record Refusal(Status.Code status, String message, Map<String, String> trailers) {
 
     /// The trailer with the name of the [ErrorCode].
     public static final String CODE = "concord-code";
 
-    /// The trailer with the oldest revision that can be asked for, of `COMPACTED`.
+    /// The trailer with the oldest available revision, sent with `COMPACTED`.
     public static final String OLDEST_REVISION = "concord-oldest-revision";
 
-    /// The trailer with the store's revision, of a write that took no effect.
+    /// The trailer with the store revision, sent when a write had no effect.
     public static final String REVISION = "concord-revision";
 
-    /// The metadata in which a request has its name, and its answer too.
+    /// The metadata key of the request id, in requests and responses.
     static final String REQUEST_ID = RequestId.HEADER.lowerCase();
 
     private static final String NO_DETAILS =
@@ -32,13 +32,13 @@ public record Refusal(Status.Code status, String message, Map<String, String> tr
                     + REQUEST_ID
                     + " of this response";
 
-    /// Keeps a copy of the trailers, and tells no secret that stands in what the message repeats.
+    /// Copies the trailers and redacts secrets in the message.
     public Refusal {
         message = Secrets.hidden(message);
         trailers = Map.copyOf(trailers);
     }
 
-    /// The failure that the store reported.
+    /// Converts a store exception.
     public static Refusal of(ConcordException e) {
         String message =
                 e.code() == ErrorCode.INTERNAL ? NO_DETAILS : String.valueOf(e.getMessage());
@@ -48,34 +48,34 @@ public record Refusal(Status.Code status, String message, Map<String, String> tr
                 : refusal;
     }
 
-    /// A failure of this code.
+    /// Returns a failure with this error code.
     public static Refusal of(ErrorCode code, String message) {
         return new Refusal(status(code), message, Map.of(CODE, code.name()));
     }
 
-    /// A failure of the protocol itself, which has no code of the store's.
+    /// Returns a protocol failure, which has no Concord error code.
     static Refusal of(Status.Code status, String message) {
         return new Refusal(status, message, Map.of());
     }
 
-    /// A bug. What it was stays in the log.
+    /// Returns an internal error. The details are only logged.
     static Refusal internal() {
         return of(ErrorCode.INTERNAL, NO_DETAILS);
     }
 
-    /// The same with one more trailer.
+    /// Returns a copy with an additional trailer.
     public Refusal with(String name, String value) {
         Map<String, String> more = new HashMap<>(trailers);
         more.put(name, value);
         return new Refusal(status, message, more);
     }
 
-    /// To be thrown where it was found.
+    /// Wraps this failure in an exception.
     public RefusalException exception() {
         return new RefusalException(this);
     }
 
-    /// The one place that says which status of gRPC a code has.
+    /// Maps an error code to its gRPC status.
     private static Status.Code status(ErrorCode code) {
         return switch (code) {
             case INVALID_KEY, INVALID_REQUEST, BATCH_TOO_LARGE, VALUE_TOO_LARGE ->

@@ -8,7 +8,7 @@ import io.helidon.http.http2.Http2StreamState;
 import io.helidon.http.http2.Http2WindowUpdate;
 import java.util.function.Consumer;
 
-/// A call that is refused for what its headers say. What its client sends is read and dropped.
+/// A call rejected because of its headers. Any further data is discarded.
 final class RefusedStream implements LiveStream {
 
     private final Outgoing outgoing;
@@ -44,12 +44,12 @@ final class RefusedStream implements LiveStream {
 
     @Override
     public void stop() {
-        // it has its answer
+        // the status was already sent
     }
 
     @Override
     public void look() {
-        // nothing is held for it
+        // holds no resources
     }
 
     @Override

@@ -8,29 +8,30 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The streams of a connection, open or over, as the frames of both sides say (RFC 9113 §5.1).
+/// Tracks the state of a connection's streams from the frames of both peers (RFC 9113 §5.1).
 ///
-/// A client that is told to go away learns from here which of its requests count. It repeats all
-/// others, writes too.
+/// This supplies the last stream id in GOAWAY, which must be exact: the client retries all later
+/// requests, including writes.
 final class Streams {
 
     private static final int PROTOCOL = Http2ErrorCode.PROTOCOL.code();
 
-    /// On which the client may send, and to which it has no whole answer.
+    /// The streams on which the client may still send, and those that await a complete response.
     private final Set<Integer> receiving = new HashSet<>();
 
     private final Set<Integer> answering = new HashSet<>();
 
-    /// Those that the server has reset while the client was sending: Helidon waits for the rest.
+    /// Streams that the server reset while the client was sending. Helidon still expects their
+    /// data.
     private final Queue<Integer> cut = new ArrayDeque<>();
 
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private int newest;
     private boolean leaving;
 
-    /// Begins a stream, if it is a new one.
+    /// Opens a stream if its id is new.
     ///
-    /// @return whether it is open now; not when it is over, or comes too late
+    /// @return false if the stream is closed or arrives after GOAWAY
     synchronized boolean begin(int stream) {
         if (isOver(stream)) {
             return false;
@@ -43,12 +44,12 @@ final class Streams {
         return true;
     }
 
-    /// Whether a stream has been open, or never will be: frames that still come are not read.
+    /// Whether a stream is closed or can never open, so that its frames are ignored.
     synchronized boolean isOver(int stream) {
         return stream != 0 && (stream <= newest || leaving) && !isOpen(stream);
     }
 
-    /// Whether a stream has begun, and one side may still send on it.
+    /// Whether a stream is open in at least one direction.
     synchronized boolean isOpen(int stream) {
         return receiving.contains(stream) || answering.contains(stream);
     }
@@ -58,17 +59,17 @@ final class Streams {
         return receiving.contains(stream);
     }
 
-    /// Whether no client waits for an answer.
+    /// Whether all responses are complete.
     synchronized boolean areAnswered() {
         return answering.isEmpty();
     }
 
-    /// The client sends no more.
+    /// Records the client's END_STREAM.
     synchronized void received(int stream) {
         receiving.remove(stream);
     }
 
-    /// One side has ended a stream for both.
+    /// Records a reset by either peer.
     synchronized void reset(int stream) {
         receiving.remove(stream);
         answered(stream);
@@ -85,10 +86,10 @@ final class Streams {
         }
     }
 
-    /// Takes note of frames that are sent. One that tells the client to go away gets the number of
-    /// the last stream that counts, and no other begins from then on.
+    /// Records outgoing frames. For GOAWAY, fills in the last accepted stream id and stops
+    /// accepting streams.
     ///
-    /// @param bytes has whole frames, from an index to the one before another
+    /// @param bytes holds whole frames between `from` (inclusive) and `to` (exclusive)
     synchronized void sent(byte[] bytes, int from, int to) {
         for (int at = from; at < to; at = Frame.end(bytes, at)) {
             int stream = Frame.stream(bytes, at);
@@ -100,7 +101,7 @@ final class Streams {
                 }
                 case Frame.RST_STREAM -> {
                     boolean waiting = receiving.contains(stream);
-                    // Helidon itself forgets what it resets for this.
+                    // Helidon itself discards streams that it resets with a protocol error.
                     if (waiting && Frame.integer(bytes, at + Frame.HEADER_BYTES) != PROTOCOL) {
                         cut.add(stream);
                     }
@@ -116,12 +117,12 @@ final class Streams {
         }
     }
 
-    /// The next stream whose rest Helidon is not to wait for any more; null when there is none.
+    /// Returns the next reset stream that Helidon must stop waiting for, or null.
     synchronized @Nullable Integer nextCut() {
         return cut.poll();
     }
 
-    /// Done when the client has been told to go away, and has all answers.
+    /// Completes when GOAWAY and all responses have been sent.
     CompletableFuture<Void> over() {
         return over;
     }

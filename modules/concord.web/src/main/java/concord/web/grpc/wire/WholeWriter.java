@@ -3,7 +3,7 @@ package concord.web.grpc.wire;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 
-/// A writer that takes whatever it is given at once and in one piece.
+/// A writer that handles every write immediately and as a single buffer.
 interface WholeWriter extends DataWriter {
 
     @Override

@@ -1,2 +1,2 @@
-/// gRPC on the wire: calls and their messages on streams of HTTP/2. Knows no method and no store.
+/// The gRPC wire protocol over HTTP/2. Independent of the services and the store.
 package concord.web.grpc.wire;
