@@ -1,6 +1,6 @@
 import org.jspecify.annotations.NullMarked;
 
-/// What makes, measures and documents the image. It is run from here and is not in it.
+/// Tools that build, measure and document the image. They are not part of it.
 @NullMarked
 module concord.image {
     requires concord.core; // the page of all settings

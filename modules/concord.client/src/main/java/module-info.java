@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module concord.client {
     requires com.google.protobuf; // the bytes of keys and values in messages
-    requires transitive concord.core; // the store that it is
+    requires transitive concord.core; // the Store API
     requires concord.proto; // the messages and methods of concord.v1
     requires concord.tls; // certificates from files that may change
     requires io.grpc; // channels, deadlines, statuses

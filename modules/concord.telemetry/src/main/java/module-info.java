@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 ///     Flight Recorder events
 @NullMarked
 module concord.telemetry {
-    requires concord.core; // what is observed
-    requires concord.opentelemetry; // spans, and what sends them
+    requires concord.core; // the observer SPI
+    requires concord.opentelemetry; // spans and their exporter
     requires io.prometheus.simpleclient; // the text format, and the metrics of the JVM
     requires jdk.httpserver; // serves one page, without the weight of a real server
     requires jdk.jfr; // events for Java Flight Recorder

@@ -1,8 +1,8 @@
 import org.jspecify.annotations.NullMarked;
 
-/// A way into a member for tests: its store, over lines of JSON.
+/// A test endpoint that exposes a member's store over JSON Lines.
 ///
-/// It is put on the module path of an image as it is, so that what is tested is what is shipped.
+/// It is added to the module path of an unmodified image, so the tests run the shipped code.
 ///
 /// @provides concord.core.spi.EndpointProvider the agent, with `agent.host` and `agent.port`
 @NullMarked

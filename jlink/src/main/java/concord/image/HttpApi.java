@@ -10,10 +10,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/// The few requests that the image is tried with.
+/// A minimal HTTP client for exercising the image.
 final class HttpApi implements AutoCloseable {
 
-    /// What was answered.
+    /// A response.
     ///
     /// @param status the HTTP status
     /// @param body the body
@@ -26,7 +26,7 @@ final class HttpApi implements AutoCloseable {
                     .connectTimeout(Duration.ofSeconds(10))
                     .build();
 
-    /// @param server where it listens
+    /// @param server the server's URL
     HttpApi(URI server) {
         this.base = server.resolve("/api/v1/");
     }

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/// A directory for the time of one run.
+/// A temporary directory.
 ///
-/// @param path where it is
+/// @param path its location
 record Scratch(Path path) implements AutoCloseable {
 
     static Scratch make() throws IOException {
         return new Scratch(Files.createTempDirectory("concord-image"));
     }
 
-    /// Removes it and all that is in it.
+    /// Deletes the directory recursively.
     @Override
     public void close() throws IOException {
         try (Stream<Path> paths = Files.walk(path)) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// A process of `bin/concord`. What it prints is kept; closing it ends it.
+/// A `bin/concord` process with captured output. Closing it ends the process.
 final class Server implements AutoCloseable {
 
     private static final String LISTENS = "  listens  ";
@@ -46,8 +46,8 @@ final class Server implements AutoCloseable {
     /// Runs `bin/concord`.
     ///
     /// @param concord the launcher
-    /// @param directory where it runs
-    /// @param environment variables besides those of this process
+    /// @param directory the working directory
+    /// @param environment additional environment variables
     static Server run(
             Path concord, Path directory, Map<String, String> environment, List<String> arguments) {
         List<String> command = new ArrayList<>();
@@ -55,7 +55,7 @@ final class Server implements AutoCloseable {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("CONCORD_"));
-        // Whatever runs at the same time has its metrics, too.
+        // Concurrent servers must not compete for the metrics port.
         builder.environment().put("CONCORD_METRICS_PORT", "0");
         builder.environment().putAll(environment);
         try {
@@ -80,9 +80,9 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /// Waits until the server says that it runs.
+    /// Waits for the startup banner.
     ///
-    /// @return what it printed
+    /// @return the banner
     String banner() {
         try {
             return banner.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
@@ -92,13 +92,13 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /// Where it listens.
+    /// Returns the server's URL.
     URI address() {
         return banner().lines()
                 .filter(line -> line.startsWith(LISTENS))
                 .map(line -> URI.create(line.substring(LISTENS.length())))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("it listens nowhere"));
+                .orElseThrow(() -> new IllegalStateException("the banner has no address"));
     }
 
     /// The id of the process.
@@ -106,23 +106,23 @@ final class Server implements AutoCloseable {
         return process.pid();
     }
 
-    /// Tells the server to stop, by SIGTERM.
+    /// Sends SIGTERM.
     Server terminate() {
         process.toHandle().destroy(); // Process.destroy() would also close what it prints to
         return this;
     }
 
-    /// Ends the server without notice, by SIGKILL.
+    /// Sends SIGKILL.
     Server kill() {
         process.toHandle().destroyForcibly();
         return this;
     }
 
-    /// Waits for the end of the process.
+    /// Waits for the process to exit.
     End end() {
         try {
             if (!process.waitFor(PATIENCE)) {
-                throw new IllegalStateException("process " + process.pid() + " does not end");
+                throw new IllegalStateException("process " + process.pid() + " did not exit");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Measures how long it takes from the start of the process to the first acknowledged PUT, and how
-/// much memory is resident then, with the AOT cache and without it in turn; and how large the image
-/// is.
+/// Measures the time from process start to the first acknowledged PUT and the resident memory at
+/// that point, alternately with and without the AOT cache. Also reports the image size.
 ///
 /// ```
 /// java -m concord.image/concord.image.StartupTimes IMAGE ROUNDS

@@ -23,9 +23,9 @@ public final class Main {
 
     private Main() {}
 
-    /// Runs what the arguments ask for and ends the process.
+    /// Runs the test and exits.
     ///
-    /// @param arguments as [Plan#USAGE] tells
+    /// @param arguments see [Plan#USAGE]
     public static void main(String[] arguments) {
         Path root = Path.of(System.getProperty("reliability.root", ".")).toAbsolutePath();
         if (List.of(arguments).contains("--help")) {
@@ -83,15 +83,15 @@ public final class Main {
         world.machines().forEach(Machine::start);
         for (Machine machine : world.machines()) {
             if (!Waiting.until(() -> probe.serves(machine), FIRST_START)) {
-                report.anomaly(machine.name() + " does not start\n" + machine.lastLines());
+                report.anomaly(machine.name() + " did not start\n" + machine.lastLines());
                 return false;
             }
             if (!machine.isUnderControl()) {
-                report.anomaly("faults.c sees no clock or no sync of " + machine.name());
+                report.anomaly("faults.c does not intercept the clock or the syncs of " + machine.name());
                 return false;
             }
         }
-        // From here on only: a cluster that was never formed durably tells nothing.
+        // Disable fsync only now: a cluster that was never formed durably proves nothing.
         boolean lies = plan.sabotage() == Sabotage.NO_FSYNC;
         world.machines().forEach(machine -> machine.lyingDisk(lies));
         report.event("all members serve");
@@ -134,6 +134,6 @@ public final class Main {
             }
             legacy.check(now.get()).forEach(report::anomaly);
         }
-        report.event("read again what " + legacies.size() + " periods left behind");
+        report.event("reread the keys of " + legacies.size() + " periods");
     }
 }

@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator.SplittableGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Clients ask, faults happen, everything heals, and all that was seen is checked. Keys are the
-/// period's own.
+/// One round of the test, with its own keys: run clients, inject faults, heal them, and check the
+/// history.
 final class Period {
 
     private static final int SHOWN = 3;
@@ -65,13 +65,13 @@ final class Period {
         this.random = random;
     }
 
-    /// Runs it.
+    /// Runs the period.
     ///
-    /// @return what it leaves behind, if that could be read
+    /// @return its final state, if that could be read
     Optional<Legacy> run(List<Fault> faults) {
         Optional<Long> from = marker("begin");
         if (from.isEmpty()) {
-            report.anomaly("no member takes a write before the period");
+            report.anomaly("no member accepted a write before the period");
             return Optional.empty();
         }
         Crowd crowd =
@@ -139,18 +139,17 @@ final class Period {
         return revisions.isEmpty() ? Optional.empty() : Optional.of(revisions.getLast());
     }
 
-    /// Members end when they were killed, or cannot trust their disk, and otherwise not.
+    /// Restarts dead members. A member may exit only if it was killed or its disk failed.
     private void raiseTheDead() {
         for (Machine machine : world.machines()) {
             if (machine.endedByItself()) {
-                report.anomaly(machine.name() + " ended by itself\n" + machine.lastLines());
+                report.anomaly(machine.name() + " exited unexpectedly\n" + machine.lastLines());
             }
             machine.start();
         }
     }
 
-    /// Those that were dead have to start first, which takes what the JVM takes; then all have to
-    /// serve within seconds.
+    /// Waits for restarted JVMs to open, then requires all members to serve within seconds.
     private void awaitService() {
         long healed = System.nanoTime();
         raiseTheDead();
@@ -180,12 +179,12 @@ final class Period {
         awaitDeaths();
         Optional<Long> upTo = marker("end");
         if (upTo.isEmpty()) {
-            report.anomaly("no member takes a write after the period");
+            report.anomaly("no member accepted a write after the period");
         }
         long end = upTo.orElse(0L);
         boolean heard = Waiting.until(() -> crowd.heard(end), PATIENCE);
         if (!heard) {
-            report.anomaly("a watch does not come to revision " + end);
+            report.anomaly("a watch did not reach revision " + end);
         }
         List<Stream> streams = crowd.stopWatching();
         List<Recorded> calls = recording.calls();
@@ -213,18 +212,18 @@ final class Period {
         return last.map(it -> new Legacy(prefix, it, recording));
     }
 
-    /// While there is a leader, what has had its time goes.
+    /// Waits for expired keys to be removed, which must happen once there is a leader.
     private void awaitDeaths() {
         String mortals = prefix + "mortal/";
         Machine any = world.machines().getFirst();
         if (!Waiting.until(
                 () -> probe.list(any, mortals).filter(Map::isEmpty).isPresent(), PATIENCE)) {
             report.anomaly(
-                    "keys with a ttl of seconds are still there: " + probe.list(any, mortals));
+                    "keys with a TTL of seconds have not expired: " + probe.list(any, mortals));
         }
     }
 
-    /// What is there, the same through every member that answers.
+    /// Reads the final state and checks that all responding members agree.
     private Optional<Map<String, Entry>> readBack() {
         @Nullable Map<String, Entry> first = null;
         String shown = "";
@@ -255,7 +254,7 @@ final class Period {
                 Waiting.forSome(
                         () -> probe.hashes(any).filter(it -> it.size() == members), PATIENCE);
         if (hashes.isEmpty()) {
-            report.anomaly("not all members told what state they have: " + probe.hashes(any));
+            report.anomaly("not all members reported their state hash: " + probe.hashes(any));
             return;
         }
         report.statesCompared();

@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is asked of a run.
+/// The options of a run.
 ///
-/// @param seed from which everything random follows
-/// @param seconds how long it goes on; the period that is under way then is finished
-/// @param members how many members the cluster has
-/// @param faults which faults there are
+/// @param seed the random seed
+/// @param seconds the duration; the period in progress is completed
+/// @param members the cluster size
+/// @param faults the faults to draw from
 /// @param image the image to run
-/// @param otherImage what one member runs now and then, if there is such a build
-/// @param directory where members keep their data
-/// @param sabotage what is broken on purpose
-/// @param serveWithinSeconds how soon every member has to serve once all are open
+/// @param otherImage an optional second build that one member sometimes runs
+/// @param directory the parent of the members' data directories
+/// @param sabotage the bug to inject
+/// @param serveWithinSeconds the time for every member to serve once all are open
 record Plan(
         long seed,
         long seconds,
@@ -37,19 +37,19 @@ record Plan(
     static final String USAGE =
             """
             reliability/run [OPTION]...
-              --seed N              what everything random follows from; printed
-              --minutes M           how long, or --seconds S; 5 minutes
-              --members N           1 to 7; 3
-              --only LIST           the faults that are drawn, such as slow,flip; all
-              --image DIR           the image to run; jlink/target/image
-              --other-image DIR     another build, for build; none
-              --sabotage WHAT       %s: the run has to find it, and fails
-              --directory DIR       where members keep their data; emptied first; reliability/target/world
-              --serve-within S      how soon all members have to serve once all are open; 20
-              --help                this
+              --seed N              random seed; printed at the start
+              --minutes M           duration, or --seconds S (default: 5 minutes)
+              --members N           cluster size, 1 to 7 (default: 3)
+              --only LIST           faults to draw from, such as slow,flip (default: all)
+              --image DIR           image to run (default: jlink/target/image)
+              --other-image DIR     a second build, for the fault 'build'
+              --sabotage WHAT       %s: a bug that must make the run fail
+              --directory DIR       data directory, emptied first (default: reliability/target/world)
+              --serve-within S      time for all members to serve once all are open (default: 20)
+              --help                show this help
             Faults:
             %s
-            Exit codes: 0 nothing found, 1 something found, 2 wrong arguments or surroundings.\
+            Exit codes: 0 no anomalies, 1 anomalies found, 2 usage or environment error.\
             """
                     .formatted(names(Sabotage.values()), meanings());
 
@@ -67,9 +67,9 @@ record Plan(
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// The plan of a command line.
+    /// Parses the command line.
     ///
-    /// @throws IllegalArgumentException when it is not right, with what is wrong
+    /// @throws IllegalArgumentException if it is invalid
     static Plan parse(Path root, List<String> arguments) {
         long seed = System.nanoTime() & 0xff_ffffL;
         long seconds = 300;
@@ -98,7 +98,7 @@ record Plan(
                 case "--directory" -> directory = Path.of(value).toAbsolutePath();
                 case "--sabotage" -> sabotage = constant(Sabotage.class, value);
                 case "--serve-within" -> within = Integer.parseInt(value);
-                default -> throw new IllegalArgumentException(option + " is no option");
+                default -> throw new IllegalArgumentException("unknown option " + option);
             }
         }
         if (otherImage.isEmpty()) {

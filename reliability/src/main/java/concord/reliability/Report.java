@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What happened and what was found; said as it happens, and summed up at the end.
+/// Prints events and anomalies as they occur, and a summary at the end.
 final class Report implements Journal {
 
     private static final int SHOWN = 3;
@@ -29,7 +29,7 @@ final class Report implements Journal {
         return tally;
     }
 
-    /// What the second opinion gave up on.
+    /// Records the histories that the second checker could not decide.
     void undecided(List<String> texts) {
         undecided += texts.size();
         texts.stream().limit(SHOWN).forEach(it -> event("undecided: " + it));
@@ -63,12 +63,12 @@ final class Report implements Journal {
         stateComparisons++;
     }
 
-    /// Whether nothing was found.
+    /// Whether no anomaly was found.
     boolean isClean() {
         return anomalies.isEmpty();
     }
 
-    /// Sums up.
+    /// Prints the summary.
     void sumUp(Plan plan) {
         StringBuilder text = new StringBuilder();
         text.append(

@@ -1,12 +1,12 @@
 package concord.reliability;
 
-/// What is broken on purpose, to see that it is found.
+/// A deliberate bug that the checkers must detect.
 enum Sabotage {
     /// Nothing.
     NONE,
     /// Strong reads have no barrier.
     NO_BARRIER,
-    /// Expiry is judged by the wall clock of whoever is asked.
+    /// Expiry uses the wall clock of the serving member.
     WALL_CLOCK_EXPIRY,
     /// Syncs do nothing.
     NO_FSYNC

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
-/// The faults of a period, drawn at random or laid out to catch one thing.
+/// Schedules the faults of a period, at random or to expose a specific bug.
 final class Schedule {
 
     private static final int LENGTH_FROM_MILLIS = 500;
     private static final int LENGTH_TO_MILLIS = 7_000;
     private static final int REST_TO_MILLIS = 4_000;
 
-    /// What a small play takes, about, so that a period has one or two.
+    /// The approximate duration of a scenario, so that a period has one or two.
     private static final int PLAY_MILLIS = 20_000;
 
     private Schedule() {}
 
-    /// Faults that take about this long.
+    /// Draws faults that take about this long in total.
     static List<Fault> random(Plan plan, Duration length, RandomGenerator random) {
         List<FaultKind> kinds = new ArrayList<>(plan.faults());
         if (plan.members() == 1) {
@@ -47,8 +47,8 @@ final class Schedule {
         return faults;
     }
 
-    /// When all start anew, their wall clocks are all that tells how long they were gone, so those
-    /// have to be right then.
+    /// Whether two faults may overlap. After a full restart only wall clocks can measure the
+    /// downtime, so they must be correct then.
     private static boolean mayMeet(Fault before, FaultKind kind) {
         return !before.joins()
                 && !before.kind().isPlay()
@@ -69,13 +69,13 @@ final class Schedule {
                 : OptionalInt.of(1 + random.nextInt(plan.members()));
     }
 
-    /// Faults that show what is broken on purpose, where it is broken.
+    /// Returns faults that expose the injected bug.
     static List<Fault> revealing(Sabotage sabotage) {
         return switch (sabotage) {
             case NONE -> List.of();
             case NO_BARRIER -> repeated(2, FaultKind.PARTITION, Duration.ofSeconds(5));
             case WALL_CLOCK_EXPIRY -> repeated(2, FaultKind.CLOCK, Duration.ofSeconds(4));
-            // A second one may leave no member that opens, and so nobody who shows what is lost.
+            // A second power loss might leave no member able to open and reveal the loss.
             case NO_FSYNC -> repeated(1, FaultKind.ALL_KILL, Duration.ofSeconds(1));
         };
     }

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// A member alone is killed between the write of an entry and its sync, shows the entry when it is
-/// back, and then loses power. What has been shown must still be there.
+/// Checks that a visible write is durable. A single member is killed between a write and its sync,
+/// serves the entry after a restart, and then loses power. The entry must survive.
 final class ShownIsDurable {
 
     private static final String KEY = "shown";

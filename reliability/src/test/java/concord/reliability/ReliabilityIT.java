@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Three members of the image under faults; and under the same faults with something broken on
-/// purpose, which has to be found.
+/// Runs three members under faults, and again with injected bugs that must be detected.
 @Execution(ExecutionMode.CONCURRENT)
 class ReliabilityIT {
     private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
@@ -45,7 +44,7 @@ class ReliabilityIT {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.start();
-        // Ends the reading below, too: with it goes all that lives in its namespaces.
+        // Killing it also ends the read below, since everything in its namespaces exits.
         var _ =
                 process.onExit()
                         .completeOnTimeout(process, LIMIT.toSeconds(), TimeUnit.SECONDS)
@@ -101,7 +100,7 @@ class ReliabilityIT {
     @Tag("long")
     void syncs_that_do_nothing_are_found() throws Exception {
         End end = finds("ANOMALY ", "no-fsync");
-        // Readers may come upon the lost write before its writer does.
+        // Readers may notice the lost write before its writer does.
         boolean isLost =
                 end.said().contains("ANOMALY lost: ")
                         || end.said().contains("ANOMALY not linearizable: ");

@@ -64,7 +64,7 @@ final class Attempts {
                     : ConcordException.Timeout.ofRead(timeout);
         }
         if (count == 1 && Failures.isTold(failure.getTrailers())) {
-            return Failures.of(failure.getStatus(), failure.getTrailers()); // the server knows best
+            return Failures.of(failure.getStatus(), failure.getTrailers()); // reported by a server
         }
         StatusRuntimeException why = telling == null ? failure : telling;
         if (channels.isClosed()) {

@@ -67,7 +67,7 @@ final class Channels implements AutoCloseable {
                         .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTimeout(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS)
                         .disableServiceConfigLookUp()
-                        .disableRetry(); // what may be repeated is decided here
+                        .disableRetry(); // Calls decides on retries
         builder.intercept(traces);
         token.map(Channels::withToken).ifPresent(builder::intercept);
         if (endpoint.secure()) {
@@ -123,7 +123,7 @@ final class Channels implements AutoCloseable {
     Channel channel(int number) {
         ManagedChannel channel = channels.get(number);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            channel.resetConnectBackoff(); // the pause between attempts is ours
+            channel.resetConnectBackoff(); // Calls does its own backoff
         }
         return channel;
     }

@@ -172,7 +172,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
                                     + why);
             incoming = remote.open(kind.method, rest.get());
             server = remote.calls().channels().current();
-            if (closed) { // meanwhile, by somebody who has not seen this call
+            if (closed) { // a concurrent close may have missed this call
                 incoming.close();
             }
         }

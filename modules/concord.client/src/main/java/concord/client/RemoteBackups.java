@@ -74,7 +74,7 @@ final class RemoteBackups {
                 .open(
                         BackupGrpc.getCreateMethod(),
                         request,
-                        Repeat.UNSEEN_WRITE, // made again it would be one more
+                        Repeat.UNSEEN_WRITE, // a retry would add a backup
                         Budget.of(PATIENCE));
     }
 

@@ -96,7 +96,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
     }
 
     @Override
-    @SuppressWarnings("unchecked") // each request is answered by what it says
+    @SuppressWarnings("unchecked") // each case returns its request's result type
     public <R> R handle(Request<R> request, Context context) {
         return (R) answer(request, context);
     }

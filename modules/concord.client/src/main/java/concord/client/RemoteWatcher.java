@@ -178,7 +178,7 @@ final class RemoteWatcher implements Watcher {
     }
 
     private @Nullable Changes take(WatchResponse message) {
-        if (message.getEventsCount() == 0) { // says where the watch begins, or how far it is
+        if (message.getEventsCount() == 0) { // a start or progress message
             if (gathered.isEmpty()) {
                 revision = message.getRevision() + 1;
             }
@@ -245,7 +245,7 @@ final class RemoteWatcher implements Watcher {
                         CallOptions.DEFAULT,
                         request);
         incoming = asked;
-        if (closed) { // meanwhile, by somebody who has not seen this call
+        if (closed) { // a concurrent close may have missed this call
             asked.close();
         }
         return true;

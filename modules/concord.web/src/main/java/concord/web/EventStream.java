@@ -50,7 +50,7 @@ final class EventStream {
                 ended(out, "refused", e, 0);
                 return;
             } catch (ConcordException.Unavailable e) {
-                return; // it closes; the client comes again by itself
+                return; // shutting down; the client will reconnect
             }
             if (changes.isPresent()) {
                 write(out, changes.get());

@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A few keys as a sequential object: what any call of a client does to them, seen as compares,
-/// then writes, then what was read. No two writes write the same value.
+/// A sequential model of a few keys. Every call is a set of comparisons, writes and reads. All
+/// written values are unique.
 public final class Cells implements Model<Map<String, String>, Cells.Ask, Cells.Told> {
 
-    /// In the place of a value: there is none.
+    /// Marks an absent key.
     public static final String ABSENT = "";
 
-    /// What a compare may ask for besides a value: there is some.
+    /// In a comparison, matches any existing value.
     public static final String PRESENT = "*";
 
-    /// What is asked.
+    /// The input of a call.
     ///
-    /// @param compares what each key has to hold for the writes to take effect
+    /// @param compares the values required for the writes to take effect
     /// @param writes the new value of each key
-    /// @param reads the keys whose values are asked for; they are those before the writes
+    /// @param reads the keys to read, as of before the writes
     public record Ask(Map<String, String> compares, Map<String, String> writes, Set<String> reads) {
 
         /// Keeps copies.
@@ -31,10 +31,10 @@ public final class Cells implements Model<Map<String, String>, Cells.Ask, Cells.
         }
     }
 
-    /// What is answered.
+    /// The output of a call.
     ///
-    /// @param done whether all compares held
-    /// @param seen the values of the keys that were read
+    /// @param done whether all comparisons held
+    /// @param seen the values that were read
     public record Told(boolean done, Map<String, String> seen) {
 
         /// Keeps a copy.

@@ -1,6 +1,6 @@
 package concord.reliability.check;
 
-/// What a key holds at the end of a period.
+/// The state of a key at the end of a period.
 ///
 /// @param value its value
 /// @param revision the revision that wrote it

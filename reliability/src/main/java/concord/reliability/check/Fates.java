@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What became of writes that were not answered: watchers heard of those that took effect, because
-/// no two writes write the same value. Without this each of them could have happened at any time or
-/// never, and a search for an order would try all of that.
+/// Resolves indeterminate writes from the watch streams, which is possible because written values
+/// are unique. Otherwise the linearizability search would have to try every position for each of
+/// them, and its omission.
 ///
-/// It hides nothing: a write that took effect and was not heard of is then a value from nowhere,
-/// and one that was heard of and did not is missing.
+/// This masks no bugs: an applied write that no watcher saw appears as an unexplained value, and a
+/// watched write that was not applied appears as lost.
 public final class Fates {
 
     private record Heard(long revision, long time) {}
 
     private Fates() {}
 
-    /// The calls that were answered or took effect, the latter as if they had been answered when
-    /// they were heard of. A delete is kept as it is, because it writes no value.
+    /// Returns the calls that completed or took effect; the latter complete when a watcher saw
+    /// them. Deletes write no value and are left unchanged.
     ///
-    /// @param streams complete ones
+    /// @param streams complete watch streams
     public static List<Recorded> known(List<Recorded> calls, List<Stream> streams) {
         Map<String, Heard> heard = new HashMap<>();
         for (Stream stream : streams) {

@@ -13,9 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Every history is linearizable: of each key, and of each group of keys that is used together. The
-/// last read of all of them belongs to each, so a write that was acknowledged and is lost is found
-/// here too.
+/// Checks that the history of each key, and of each group of keys used together, is linearizable.
+/// Each history includes the final read, so lost acknowledged writes are detected too.
 public final class Histories {
 
     private static final int SHOWN = 12;
@@ -23,10 +22,10 @@ public final class Histories {
 
     private Histories() {}
 
-    /// What was found.
+    /// The result of the check.
     ///
-    /// @param checked how many histories there were
-    /// @param faults what is wrong with which
+    /// @param checked the number of histories
+    /// @param faults the violations
     public record Found(int checked, List<String> faults) {}
 
     /// Checks all objects.

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Nothing acknowledged is lost: a key that was written at a revision holds that revision at the
-/// end, or a newer one, unless somebody may have deleted it.
+/// Checks that no acknowledged write is lost: each key ends at the written revision or a later one,
+/// unless it may have been deleted.
 public final class Kept {
 
     private static final int SHOWN = 3;
@@ -16,8 +16,8 @@ public final class Kept {
 
     /// Checks all acknowledged writes.
     ///
-    /// @param last what is there at the end
-    /// @return what is lost
+    /// @param last the final state
+    /// @return the lost writes
     public static List<String> check(List<Recorded> calls, Map<String, Entry> last) {
         Set<String> mortal =
                 calls.stream()

@@ -10,11 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a period leaves behind: nobody writes its keys any more, so they stay as they are, whatever
-/// happens in later ones.
+/// The final state of a period. Its keys are never written again and must survive all later periods
+/// unchanged.
 ///
-/// Only a call of unknown outcome may still take effect. Its keys may change once more, to what it
-/// writes.
+/// The only exception is an indeterminate write, which may still take effect once.
 public final class Legacy {
 
     private static final int SHOWN = 3;
@@ -22,11 +21,11 @@ public final class Legacy {
     private final String prefix;
     private final Map<String, Entry> entries;
 
-    /// What calls of unknown outcome write, by key.
+    /// The values of indeterminate writes, by key.
     private final Map<String, Set<String>> late = new HashMap<>();
 
-    /// @param prefix what its keys begin with
-    /// @param entries what is there at its end
+    /// @param prefix the period's key prefix
+    /// @param entries its final state
     /// @param recording its calls
     public Legacy(String prefix, Map<String, Entry> entries, Recording recording) {
         this.prefix = prefix;
@@ -48,14 +47,14 @@ public final class Legacy {
         late.computeIfAbsent(key, _ -> new HashSet<>()).add(value);
     }
 
-    /// What all its keys begin with.
+    /// Returns the period's key prefix.
     public String prefix() {
         return prefix;
     }
 
-    /// Checks what is there later.
+    /// Compares a later state with this one.
     ///
-    /// @return what has changed
+    /// @return the unexpected changes
     public List<String> check(Map<String, Entry> now) {
         Set<String> keys = new HashSet<>(entries.keySet());
         keys.addAll(now.keySet());
@@ -78,7 +77,7 @@ public final class Legacy {
                                         changed.subList(0, Math.min(SHOWN, changed.size()))));
     }
 
-    /// The marks at both ends are put until one is answered.
+    /// Excludes the start and end markers, which are retried until acknowledged.
     private boolean isOfClients(String key) {
         return key.indexOf('/', prefix.length()) >= 0;
     }

@@ -7,23 +7,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A key with a time to live lives at least that long, by a clock that does not jump, but for the
-/// thousandth that log time may run fast by (ADR 14), and once gone stays gone.
+/// Checks that a key lives for at least its TTL on a monotonic clock, less the 0.1% by which log
+/// time may run fast (ADR 14), and that an expired key never reappears.
 public final class Lifetimes {
 
     private static final int SHOWN = 5;
 
-    /// Log time counts whole milliseconds: a life that begins late in one is that much shorter.
+    /// Log time has millisecond resolution, so a TTL can be short by up to that much.
     private static final int RESOLUTION_MILLIS = 1;
 
-    /// While its wall clock is ahead, a leader's log time runs faster by a part of this.
+    /// While a leader's wall clock is ahead, its log time gains one part in this many.
     private static final int SLEW = 1_000;
 
     private Lifetimes() {}
 
-    /// Checks all looks and all that watchers heard.
+    /// Checks all reads and watch events.
     ///
-    /// @return what is wrong
+    /// @return the violations
     public static List<String> check(Recording recording, List<Stream> streams) {
         List<String> faults = new ArrayList<>();
         Map<String, Mortal> mortals = new HashMap<>();

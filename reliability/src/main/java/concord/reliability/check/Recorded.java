@@ -3,17 +3,17 @@ package concord.reliability.check;
 import java.util.Map;
 import java.util.Optional;
 
-/// A call as its client saw it. Times are this machine's monotonic clock.
+/// A call as its client observed it. Times are from this machine's monotonic clock.
 ///
-/// @param client who made it
-/// @param object which keys it is about, together checked as one sequential object
-/// @param kind which kind of call
-/// @param start when it was made
-/// @param end when it was answered; the end of time without an answer
-/// @param ask what was asked
-/// @param told what was answered; empty when the outcome is not known
-/// @param revision the store's revision after a write that was done; 0 otherwise
-/// @param seenRevisions the revisions of the values that were read, by key
+/// @param client the caller
+/// @param object the group of keys that is checked as one sequential object
+/// @param kind the kind of call
+/// @param start the invocation time
+/// @param end the response time; the maximum value without a response
+/// @param ask the input
+/// @param told the output; empty if the outcome is unknown
+/// @param revision the store revision after a successful write, otherwise 0
+/// @param seenRevisions the revisions of the values read, by key
 public record Recorded(
         String client,
         String object,
@@ -30,13 +30,13 @@ public record Recorded(
         seenRevisions = Map.copyOf(seenRevisions);
     }
 
-    /// A call without an answer.
+    /// Returns a call with an unknown outcome.
     static Recorded unknown(String client, String object, String kind, long start, Cells.Ask ask) {
         return new Recorded(
                 client, object, kind, start, Long.MAX_VALUE, ask, Optional.empty(), 0, Map.of());
     }
 
-    /// Whether it was answered, and wrote.
+    /// Whether this is a write that was acknowledged as applied.
     public boolean isAcknowledgedWrite() {
         return told.isPresent() && told.get().done() && !ask.writes().isEmpty();
     }

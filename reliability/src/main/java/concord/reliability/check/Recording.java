@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// All that clients did and saw in a period.
+/// The history of all clients in a period.
 public final class Recording {
 
-    /// A key with a time to live; it is written once.
+    /// A key with a TTL, written once.
     ///
-    /// @param end when the put was answered; the end of time when it was not
-    /// @param revision the revision that was answered; 0 when none was
+    /// @param end the response time of the put; the maximum value without a response
+    /// @param revision the acknowledged revision, or 0
     public record Mortal(
             String key, String value, long ttlMillis, long start, long end, long revision) {
 
@@ -44,7 +44,7 @@ public final class Recording {
         mortals.add(mortal);
     }
 
-    /// Adds a read of one.
+    /// Adds a read of a key with a time to live.
     public void add(Look look) {
         looks.add(look);
     }
@@ -59,7 +59,7 @@ public final class Recording {
         return List.copyOf(mortals);
     }
 
-    /// The reads of them.
+    /// The reads of keys with a time to live.
     public Collection<Look> looks() {
         return List.copyOf(looks);
     }

@@ -6,15 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Revisions are given in the order of real time, across all keys, and a value is always seen with
-/// the one revision that wrote it.
+/// Checks that revisions follow real-time order across all keys, and that a value is always read
+/// with the revision that wrote it.
 public final class Revisions {
 
     private Revisions() {}
 
     /// Checks all calls.
     ///
-    /// @return what is wrong
+    /// @return the violations
     public static List<String> check(List<Recorded> calls) {
         List<String> faults = new ArrayList<>();
         order(calls, faults);

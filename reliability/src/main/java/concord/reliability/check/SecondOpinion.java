@@ -16,17 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The same calls and watches in the words of the test kit, whose checks know nothing of those here
-/// and take nothing from the watches for granted: every write without an answer may have happened
-/// at any time, or never.
+/// Runs the test kit's independent checkers on the same history. They do not trust the watches: an
+/// indeterminate write may have happened at any time, or never.
 public final class SecondOpinion {
 
     private SecondOpinion() {}
 
     /// Checks all calls and watches.
     ///
-    /// @param from the revision that the watches began with
-    /// @param prefix what all keys of the calls begin with
+    /// @param from the start revision of the watches
+    /// @param prefix the common key prefix
     public static Findings check(
             List<Recorded> calls, List<Stream> streams, long from, String prefix) {
         History history = history(calls);
@@ -35,7 +34,7 @@ public final class SecondOpinion {
         return Histories.check(history).and(WatchCheck.check(logs, history));
     }
 
-    /// Those with a time to live, and the marks at both ends, are no client's calls.
+    /// Excludes TTL keys and the start and end markers, which are not recorded as calls.
     private static boolean isOfCalls(String key, String prefix) {
         String rest = key.substring(prefix.length());
         return rest.contains("/") && !rest.startsWith("mortal/");

@@ -3,17 +3,17 @@ package concord.reliability.check;
 import java.util.List;
 import java.util.Map;
 
-/// What one watcher heard, in the order in which it did.
+/// The events that one watcher received, in order.
 ///
-/// @param name whose it is
-/// @param steps one for each revision
-/// @param faults what went wrong on the way
+/// @param name the watcher
+/// @param steps one per revision
+/// @param faults the violations noticed while receiving
 public record Stream(String name, List<Step> steps, List<String> faults) {
 
-    /// What one revision changed.
+    /// The changes of one revision.
     ///
     /// @param revision the revision
-    /// @param heard when it was heard of
+    /// @param heard the time of receipt
     /// @param changes the changes by key
     public record Step(long revision, long heard, Map<String, Change> changes) {
 
@@ -23,7 +23,7 @@ public record Stream(String name, List<Step> steps, List<String> faults) {
         }
     }
 
-    /// What happened to a key.
+    /// A change to a key.
     ///
     /// @param type PUT, DELETE or EXPIRE
     /// @param value its new value, or [Cells#ABSENT]

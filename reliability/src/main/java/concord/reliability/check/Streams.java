@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What watchers heard is ordered, complete, without duplicate, whole by revision, and the same for
-/// all of them, whichever members they heard it from and however often they began again.
+/// Checks that watch streams are ordered, complete, free of duplicates, atomic per revision and
+/// identical, regardless of the members used and the number of reconnects.
 public final class Streams {
 
     private static final int SHOWN = 5;
@@ -28,10 +28,10 @@ public final class Streams {
 
     /// Checks all streams.
     ///
-    /// @param mortals the keys with a time to live, of which all streams must have heard
-    /// @param upTo the revision that all of them have come to, at least
-    /// @param last what is there at the end
-    /// @return what is wrong
+    /// @param mortals the TTL keys, which every stream must include
+    /// @param upTo a revision that every stream has reached
+    /// @param last the final state
+    /// @return the violations
     public static List<String> check(
             List<Stream> streams,
             List<Recorded> calls,
@@ -65,11 +65,7 @@ public final class Streams {
         for (Step step : stream.steps()) {
             if (step.revision() <= before) {
                 faults.add(
-                        stream.name()
-                                + " heard of revision "
-                                + step.revision()
-                                + " after "
-                                + before);
+                        stream.name() + " received revision " + step.revision() + " after " + before);
             }
             before = step.revision();
         }
@@ -87,13 +83,13 @@ public final class Streams {
             Map<String, Change> b = others.getOrDefault(revision, Map.of());
             if (!a.equals(b)) {
                 faults.add(
-                        "revision %d was heard by %s as %s, by %s as %s"
+                        "revision %d was received by %s as %s, by %s as %s"
                                 .formatted(revision, one, a, other, b));
             }
         }
     }
 
-    /// Each acknowledged write is there, at its revision, whole and alone.
+    /// Each acknowledged write is exactly the content of its revision.
     private void complete(Map<Long, Map<String, Change>> steps) {
         for (Recorded call : calls) {
             if (call.isAcknowledgedWrite()) {
@@ -102,28 +98,28 @@ public final class Streams {
                         .forEach((key, change) -> heard.put(key, change.value()));
                 if (!heard.equals(call.ask().writes())) {
                     faults.add(
-                            "revision %d is %s, but watchers heard %s"
+                            "revision %d is %s, but watchers received %s"
                                     .formatted(call.revision(), call.ask().writes(), heard));
                 }
             }
         }
     }
 
-    /// Each key with a time to live whose put was acknowledged began with that, at its revision.
+    /// Each acknowledged put with a TTL appears at its revision.
     private void born(Map<Long, Map<String, Change>> steps, List<Mortal> mortals) {
         for (Mortal mortal : mortals) {
             if (mortal.isAcknowledged()) {
                 Change heard = steps.getOrDefault(mortal.revision(), Map.of()).get(mortal.key());
                 if (!new Change("PUT", mortal.value()).equals(heard)) {
                     faults.add(
-                            "revision %d is the put of %s with a ttl, but watchers heard %s"
+                            "revision %d is the put of %s with a ttl, but watchers received %s"
                                     .formatted(mortal.revision(), mortal.key(), heard));
                 }
             }
         }
     }
 
-    /// No write took effect twice, and none in part.
+    /// No write took effect twice or partially.
     private void once(Map<Long, Map<String, Change>> steps) {
         Map<String, Long> revisions = new HashMap<>();
         steps.forEach((revision, changes) ->
@@ -154,7 +150,7 @@ public final class Streams {
         }
     }
 
-    /// All changes one after the other give what is there at the end.
+    /// Replaying all changes yields the final state.
     private void endsWith(Map<Long, Map<String, Change>> steps) {
         Map<String, Entry> state = new HashMap<>();
         steps.forEach((revision, changes) ->
@@ -171,7 +167,7 @@ public final class Streams {
             Entry heard = state.get(key);
             Entry there = last.get(key);
             if (heard == null || !heard.equals(there)) {
-                faults.add("%s holds %s, by the watches %s".formatted(key, there, heard));
+                faults.add("%s holds %s, but the watches imply %s".formatted(key, there, heard));
             }
         }
     }

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Something to ask a member: the request, and what it means.
+/// A request and its meaning in the model.
 ///
-/// @param kind for the report
-/// @param object which keys it is about
-/// @param request what the agent is sent
-/// @param ask what it means
-/// @param seen finds, in an answer, the entries of the keys that were read
+/// @param kind the label for the report
+/// @param object the group of keys involved
+/// @param request the message for the agent
+/// @param ask the model's input
+/// @param seen extracts the entries read from a response
 record Call(
         String kind,
         String object,
@@ -47,7 +47,7 @@ record Call(
         return write("delete", key, request, new Ask(present, Map.of(key, Cells.ABSENT), Set.of()));
     }
 
-    /// Expects the value that is there.
+    /// A compare-and-set on the value.
     static Call casValue(String key, String expected, String value) {
         ObjectNode request =
                 Connection.request("put")
@@ -57,7 +57,7 @@ record Call(
         return write("cas", key, request, cas(key, expected, value));
     }
 
-    /// Expects the revision of the value that is there, which no other value has.
+    /// A compare-and-set on the revision, which identifies the expected value.
     static Call casRevision(String key, long revision, String expected, String value) {
         ObjectNode request =
                 Connection.request("put")
@@ -96,7 +96,7 @@ record Call(
                 answer -> entries(answer, keys));
     }
 
-    /// Sets keys when others hold what is expected, and reads all of them when they do not.
+    /// Sets keys if the comparisons hold, and otherwise reads them all.
     static Call swapAll(
             String object,
             Map<String, String> compares,
@@ -139,7 +139,7 @@ record Call(
         return entries;
     }
 
-    /// What an answer means.
+    /// Converts a response to the model's output.
     Told told(JsonNode answer) {
         Map<String, String> values = new HashMap<>();
         seen.apply(answer)
@@ -147,7 +147,7 @@ record Call(
         return new Told(answer.path("done").asBoolean(true), values);
     }
 
-    /// The revisions of what it shows.
+    /// Returns the revisions of the entries in a response.
     Map<String, Long> revisions(JsonNode answer) {
         Map<String, Long> revisions = new HashMap<>();
         seen.apply(answer)

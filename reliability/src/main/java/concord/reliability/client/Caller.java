@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
-/// A client that asks one thing after the other until it is stopped.
+/// A client that makes sequential calls until it is stopped.
 ///
-/// One that stays asks its member again when that fails; the others go to another.
+/// After a failure, a sticky client stays with its member; the others fail over.
 final class Caller implements Runnable {
 
     private static final long PAUSE_AFTER_FAILURE_NANOS = 200_000_000;

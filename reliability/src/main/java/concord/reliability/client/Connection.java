@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/// A connection to the agent of a member. For one thread.
+/// A connection to a member's agent. Not thread-safe.
 public final class Connection implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,20 +45,20 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /// A request of that name.
+    /// Creates a request for an operation.
     public static ObjectNode request(String op) {
         return JSON.createObjectNode().put("op", op);
     }
 
-    /// Asks and waits for the answer, which may say that it failed.
+    /// Sends a request and waits for the response, which may be an error.
     ///
-    /// @throws IOException when there is none; whether something happened is not known then
+    /// @throws IOException if there is no response; the outcome is then unknown
     public JsonNode call(ObjectNode request) throws IOException {
         send(request);
         return next();
     }
 
-    /// Asks.
+    /// Sends a request.
     void send(ObjectNode request) throws IOException {
         socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
     }
@@ -72,7 +72,7 @@ public final class Connection implements AutoCloseable {
         return JSON.readTree(line);
     }
 
-    /// Whether an answer tells of success.
+    /// Whether a response reports success.
     public static boolean isOk(JsonNode answer) {
         return answer.path("ok").asBoolean();
     }

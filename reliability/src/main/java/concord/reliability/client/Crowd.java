@@ -21,10 +21,10 @@ public final class Crowd {
     private final List<Thread> asking = new ArrayList<>();
     private final List<Thread> watching = new ArrayList<>();
 
-    /// Lets them begin.
+    /// Starts the clients.
     ///
-    /// @param prefix what all their keys begin with
-    /// @param from the revision that watches begin with
+    /// @param prefix the common key prefix
+    /// @param from the start revision of the watches
     public Crowd(
             String prefix,
             long from,
@@ -59,21 +59,21 @@ public final class Crowd {
         mourners.forEach(mourner -> asking.add(Thread.startVirtualThread(mourner)));
     }
 
-    /// Lets those that ask finish what they are at, and waits for them.
+    /// Stops the callers and waits for their current calls.
     public void stopAsking() {
         callers.forEach(Caller::stop);
         mourners.forEach(Mourner::stop);
         join(asking);
     }
 
-    /// Whether every watch has come to this revision.
+    /// Whether every watch has reached this revision.
     public boolean heard(long revision) {
         return followers.stream().allMatch(follower -> follower.heardTo() >= revision);
     }
 
-    /// Ends the watches.
+    /// Stops the watches.
     ///
-    /// @return what they heard
+    /// @return the events they received
     public List<Stream> stopWatching() {
         followers.forEach(Follower::stop);
         join(watching);
@@ -84,7 +84,7 @@ public final class Crowd {
         try {
             for (Thread thread : threads) {
                 if (!thread.join(Duration.ofMinutes(1))) {
-                    throw new IllegalStateException("a client does not end");
+                    throw new IllegalStateException("a client did not stop");
                 }
             }
         } catch (InterruptedException e) {

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
-/// A client that watches a prefix through one member after the other: when that one fails, or just
-/// so now and then, it goes to another and begins again after the last revision it heard of.
+/// A client that watches a prefix. On failure, and sometimes at random, it switches to another
+/// member and resumes after the last revision received.
 final class Follower implements Runnable {
 
     private static final int PATIENCE_MILLIS = 3_000;
@@ -53,12 +53,12 @@ final class Follower implements Runnable {
         stopped = true;
     }
 
-    /// The last revision it heard of.
+    /// Returns the last revision received.
     long heardTo() {
         return heardTo;
     }
 
-    /// What it heard, once it has ended.
+    /// Returns the events received. Call it after the client has stopped.
     Stream stream() {
         return new Stream(name, steps, faults);
     }
@@ -110,7 +110,7 @@ final class Follower implements Runnable {
                                     change.path("type").asText(),
                                     change.path("value").asText(Cells.ABSENT)));
             if (before != null) {
-                faults.add(name + " heard twice of a key in one revision: " + line);
+                faults.add(name + " received a key twice in one revision: " + line);
             }
         }
         steps.add(new Step(line.path("revision").asLong(), System.nanoTime(), changes));

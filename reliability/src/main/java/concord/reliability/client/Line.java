@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A client's way to the cluster: a connection to one member, made anew when it breaks.
+/// A connection to one member that reconnects after a failure.
 final class Line implements AutoCloseable {
 
     private static final int PATIENCE_MILLIS = 4_000;
@@ -29,9 +29,9 @@ final class Line implements AutoCloseable {
         return machine;
     }
 
-    /// Connects, when there is no connection.
+    /// Connects if necessary.
     ///
-    /// @return whether there is one
+    /// @return whether the connection is open
     boolean isOpen() {
         try {
             if (connection == null) {
@@ -43,9 +43,9 @@ final class Line implements AutoCloseable {
         }
     }
 
-    /// Asks.
+    /// Makes a call.
     ///
-    /// @throws IOException when there is no answer
+    /// @throws IOException if there is no response
     JsonNode call(ObjectNode request) throws IOException {
         if (connection == null) {
             throw new IOException("not connected");
@@ -58,7 +58,7 @@ final class Line implements AutoCloseable {
         }
     }
 
-    /// Goes to another member.
+    /// Switches to another member.
     void move() {
         close();
         machine = machines.get(random.nextInt(machines.size()));

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/// What one client asks for, at random: single keys, groups of keys that belong together, and keys
-/// that are written once. Every value is written once.
+/// Generates a client's random calls on single keys, key groups and write-once keys. Every written
+/// value is unique.
 ///
-/// Keys are fresh every few seconds, so that the history of each stays short.
+/// Keys rotate every few seconds to keep each history short.
 final class Mix {
 
     private static final int SINGLES = 8;
@@ -29,8 +29,8 @@ final class Mix {
     private final Map<String, Seen> seen = new HashMap<>();
     private int values;
 
-    /// @param prefix what all keys begin with
-    /// @param begin when the keys of all clients began to be fresh
+    /// @param prefix the common key prefix
+    /// @param begin the start of key rotation, shared by all clients
     Mix(String prefix, String client, RandomGenerator random, long begin) {
         this.prefix = prefix;
         this.begin = begin;
@@ -38,7 +38,7 @@ final class Mix {
         this.random = random;
     }
 
-    /// A value that nobody else writes.
+    /// Returns a unique value.
     String value() {
         return client + "." + ++values;
     }
@@ -104,7 +104,7 @@ final class Mix {
         return Call.bulk(object, writes);
     }
 
-    /// Remembers what a key held, to expect it later.
+    /// Remembers a key's value for a later compare-and-set.
     void saw(String key, String value, long revision) {
         if (seen.size() > REMEMBERED) {
             seen.clear();

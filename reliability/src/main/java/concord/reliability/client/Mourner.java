@@ -12,8 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A client that puts keys with a time to live, and looks whether they are still there, through any
-/// member.
+/// A client that puts keys with a TTL and polls them through any member.
 final class Mourner implements Runnable {
 
     private static final int REMEMBERED = 24;

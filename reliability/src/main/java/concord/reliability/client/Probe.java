@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Asks members one thing at a time: who leads, whether they serve, what they hold.
+/// Makes one-off requests to members: leadership, readiness, contents and membership.
 public final class Probe {
 
     private static final int PATIENCE_MILLIS = 3_000;
@@ -27,7 +27,7 @@ public final class Probe {
         this.machines = machines;
     }
 
-    /// The leader of the highest term that says so.
+    /// Returns the member that claims leadership in the highest term.
     public Optional<Machine> leader() {
         Optional<Machine> leader = Optional.empty();
         long highest = -1;
@@ -48,7 +48,7 @@ public final class Probe {
         return ask(machine, Connection.request("status"), PATIENCE_MILLIS).isPresent();
     }
 
-    /// Whether a member takes a write and shows it to a strong read.
+    /// Whether a member accepts a write and returns it in a strong read.
     public boolean serves(Machine machine) {
         String key = "probe/" + machine.name();
         String value = Long.toString(++number);
@@ -67,7 +67,7 @@ public final class Probe {
                 .map(answer -> answer.path("revision").asLong());
     }
 
-    /// All that a strong read finds below a prefix.
+    /// Lists a prefix with a strong read.
     public Optional<Map<String, Entry>> list(Machine machine, String prefix) {
         ObjectNode request = Connection.request("list").put("prefix", prefix);
         return ask(machine, request, LONG_PATIENCE_MILLIS)
@@ -97,17 +97,17 @@ public final class Probe {
                 });
     }
 
-    /// Tells a member to become the leader.
+    /// Transfers leadership to a member.
     ///
-    /// @return whether it did
+    /// @return whether the transfer succeeded
     public boolean transfer(Machine to) {
         ObjectNode request = Connection.request("transfer").put("id", to.name());
         return ask(to, request, PATIENCE_MILLIS).isPresent();
     }
 
-    /// Tells the leader to hand over, and waits as long as it tries.
+    /// Requests a transfer from the leader and waits for the attempt to finish.
     ///
-    /// @return whether it did
+    /// @return whether the transfer succeeded
     public boolean handOver(Machine leader, Machine to) {
         ObjectNode request = Connection.request("transfer").put("id", to.name());
         return ask(leader, request, LONG_PATIENCE_MILLIS).isPresent();
@@ -123,9 +123,9 @@ public final class Probe {
                 });
     }
 
-    /// Adds a member, which has to be waiting for that.
+    /// Adds a member that is waiting to join.
     ///
-    /// @return what was answered
+    /// @return the response
     public JsonNode add(Machine through, Machine added, String address) {
         return answer(
                 through,
@@ -135,7 +135,7 @@ public final class Probe {
 
     /// Removes a member.
     ///
-    /// @return what was answered
+    /// @return the response
     public JsonNode remove(Machine through, Machine removed) {
         return answer(
                 through,
@@ -143,9 +143,9 @@ public final class Probe {
                 LONG_PATIENCE_MILLIS);
     }
 
-    /// Puts a key to so many random bytes, and waits that long for it.
+    /// Puts a random value of the given size, within a time limit.
     ///
-    /// @return what was answered
+    /// @return the response
     public JsonNode fill(Machine through, String key, int bytes, Duration limit) {
         long millis = limit.toMillis();
         return answer(
@@ -157,9 +157,9 @@ public final class Probe {
                 (int) millis + PATIENCE_MILLIS);
     }
 
-    /// Puts so many keys below a prefix to so many random bytes each, all or none.
+    /// Atomically puts `count` random values of the given size under a prefix.
     ///
-    /// @return what was answered
+    /// @return the response
     public JsonNode fill(Machine through, String prefix, int count, int bytes) {
         ObjectNode request = Connection.request("bulk");
         for (int i = 0; i < count; i++) {
@@ -172,9 +172,9 @@ public final class Probe {
         return answer(through, request, LONG_PATIENCE_MILLIS);
     }
 
-    /// Deletes all keys below a prefix.
+    /// Deletes all keys with a prefix.
     ///
-    /// @return whether it did
+    /// @return whether the delete succeeded
     public boolean clear(Machine through, String prefix) {
         ObjectNode request = Connection.request("clear").put("prefix", prefix);
         return ask(through, request, LONG_PATIENCE_MILLIS).isPresent();
@@ -184,7 +184,7 @@ public final class Probe {
         return Optional.of(answer(machine, request, millis)).filter(Connection::isOk);
     }
 
-    /// The answer, which may say that it failed; nothing when there is none.
+    /// Returns the response, which may be an error, or an empty node without one.
     private static JsonNode answer(Machine machine, ObjectNode request, int millis) {
         if (!machine.isRunning()) {
             return MissingNode.getInstance();

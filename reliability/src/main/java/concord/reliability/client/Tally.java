@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts calls by kind and outcome, and keeps answers that there should not be.
+/// Counts calls by kind and outcome, and collects unexpected errors.
 public final class Tally {
 
     private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
@@ -20,7 +20,7 @@ public final class Tally {
         counts.computeIfAbsent(kind + " " + outcome, _ -> new LongAdder()).increment();
     }
 
-    /// Judges the code of a refusal: a healthy product has bad days, but no bugs.
+    /// Records an error. Faults may cause unavailability, but never an internal error.
     void refused(String kind, String code, String message) {
         count(kind, code.toLowerCase(Locale.ROOT));
         switch (code) {
@@ -29,14 +29,14 @@ public final class Tally {
         }
     }
 
-    /// How often each outcome of each kind of call was met.
+    /// Returns the counts by kind and outcome.
     public Map<String, Long> counts() {
         Map<String, Long> all = new TreeMap<>();
         counts.forEach((name, count) -> all.put(name, count.sum()));
         return all;
     }
 
-    /// Takes out what there should not have been.
+    /// Returns and clears the unexpected errors.
     public List<String> scandals() {
         List<String> all = new ArrayList<>();
         for (String one = scandals.poll(); one != null; one = scandals.poll()) {

@@ -7,16 +7,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Waits for what others do.
+/// Polls for conditions.
 public final class Waiting {
 
     private static final long STEP_NANOS = 20_000_000;
 
     private Waiting() {}
 
-    /// Waits until something holds, but no longer than this.
+    /// Waits for a condition.
     ///
-    /// @return whether it does
+    /// @return false on timeout
     public static boolean until(BooleanSupplier condition, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
@@ -28,9 +28,9 @@ public final class Waiting {
         return true;
     }
 
-    /// Waits for something, but no longer than this.
+    /// Waits for a value.
     ///
-    /// @return it, or empty when it did not come
+    /// @return empty on timeout
     public static <T> Optional<T> forSome(Supplier<Optional<T>> source, Duration limit) {
         AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
         until(
@@ -42,7 +42,7 @@ public final class Waiting {
         return found.get();
     }
 
-    /// Lets time pass, as the schedule wants it.
+    /// Sleeps for a scheduled time.
     public static void pass(Duration time) {
         until(() -> false, time);
     }

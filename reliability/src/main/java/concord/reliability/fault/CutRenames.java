@@ -5,8 +5,8 @@ import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A process that dies between two renames: of a snapshot that it writes, or of one that it
-/// receives because it is new. Started again it has to open and be whole.
+/// Kills a member between two renames while it writes a snapshot, or receives one as a new member.
+/// It must restart with its state intact.
 final class CutRenames {
 
     private static final String KEY = "faults/snapshots";

@@ -5,12 +5,12 @@ import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The leader is told to hand over to a member that is dead. It may refuse, or try; writes go on.
+/// Transfers leadership to a dead member. The leader may refuse or try, but writes must continue.
 final class DeadHeir {
 
     private static final int MAJORITY_WITHOUT_ONE = 3;
 
-    /// A leader that waits for an heir takes no writes, so it must not wait long.
+    /// A leader accepts no writes during a transfer, so it must give up quickly.
     private static final Duration LONGEST_TRY = Duration.ofSeconds(6);
 
     private final Scene scene;
@@ -30,7 +30,7 @@ final class DeadHeir {
         Thread handing =
                 Thread.startVirtualThread(() -> scene.probe().handOver(leader.get(), heir));
         int written = 0;
-        // The first ones may be there before it begins.
+        // Early writes could arrive before the transfer starts.
         Waiting.pass(Duration.ofSeconds(1));
         while (handing.isAlive()) {
             boolean done = scene.probe().put(leader.get(), "faults/meanwhile", "1").isPresent();

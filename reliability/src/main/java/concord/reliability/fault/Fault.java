@@ -3,14 +3,14 @@ package concord.reliability.fault;
 import java.time.Duration;
 import java.util.OptionalInt;
 
-/// A fault in a schedule.
+/// A scheduled fault.
 ///
-/// @param kind what happens
-/// @param target to which member; empty is whichever leads then
-/// @param variant which of its forms, for the kind to read
-/// @param length how long it lasts
-/// @param rest how long nothing happens after it
-/// @param joins whether it begins before the one before it is healed, and is healed with it
+/// @param kind the kind of fault
+/// @param target the member; empty for the leader at that time
+/// @param variant selects a variant of the kind
+/// @param length the duration
+/// @param rest the quiet time afterwards
+/// @param joins whether it overlaps the previous fault and is healed with it
 public record Fault(
         FaultKind kind,
         OptionalInt target,

@@ -2,26 +2,25 @@ package concord.reliability.fault;
 
 import java.util.Locale;
 
-/// What can go wrong.
+/// The kinds of fault.
 public enum FaultKind {
     KILL(
-            "a process is killed; sometimes its machine loses power, but for a beginning of its"
-                    + " writes"),
-    PAUSE("a process is stopped and goes on later"),
+            "a process is killed, sometimes with a power loss that truncates unsynced writes"),
+    PAUSE("a process is paused and later resumed"),
     PARTITION("a minority is cut off from the others; clients still reach it"),
-    ONEWAY("a member hears the others and is not heard, or the other way round"),
+    ONEWAY("a member can receive but not send, or the reverse"),
     CLOCK("a wall clock jumps, by seconds or hours, and back"),
-    DISK("syncs take long, or fail, or writes do"),
+    DISK("syncs are slow, or syncs or writes fail"),
     ALL_KILL("every machine loses power at once, as in kill"),
-    TRANSFER("the leader is told to hand over"),
+    TRANSFER("leadership is transferred"),
     SECTORS("machines lose power, and any sectors that were not synced"),
     SLOW("links carry a few megabytes a second while large values are written"),
     LOST_LOG("a member has lost its directory raft/, and nothing else"),
     FLIP("a bit has flipped in a file of a member that was stopped"),
     RENAMES("a process dies between two renames while it writes or receives a snapshot"),
-    DEAD_HEIR("the leader is told to hand over to a member that is dead"),
+    DEAD_HEIR("leadership is transferred to a dead member"),
     MOVE("a member comes back at another address"),
-    LIMITS("a member has another limits.value-max-bytes than the others"),
+    LIMITS("a member's limits.value-max-bytes differs from the others'"),
     HEAP("a member has a heap of 256 MB, and the store is filled"),
     BUILD("a member is started with the build that --other-image names"),
     FULL("the disk of a member is small, and fills with old log");
@@ -32,12 +31,12 @@ public enum FaultKind {
         this.meaning = meaning;
     }
 
-    /// What happens, in a few words.
+    /// Returns a short description.
     public String meaning() {
         return meaning;
     }
 
-    /// Whether it takes more than one member.
+    /// Whether the fault needs more than one member.
     public boolean needsOthers() {
         return switch (this) {
             case PARTITION, ONEWAY, TRANSFER, SLOW, DEAD_HEIR, MOVE, LIMITS -> true;
@@ -45,13 +44,13 @@ public enum FaultKind {
         };
     }
 
-    /// Whether it is a small play of its own, which says what has to happen and takes as long as
-    /// that takes. Nothing else goes wrong meanwhile.
+    /// Whether this is a scenario with its own expectations and duration. No other fault runs
+    /// concurrently.
     public boolean isPlay() {
         return compareTo(SLOW) >= 0 && this != BUILD;
     }
 
-    /// How it is called on the command line and in reports.
+    /// Returns the name used on the command line and in reports.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -4,8 +4,8 @@ import concord.reliability.world.Damage;
 import concord.reliability.world.Machine;
 import java.util.Optional;
 
-/// A bit that has flipped in any file of a member that was stopped. The member starts and is whole,
-/// or it refuses and says why; then the file is restored. It never opens with less than it had.
+/// Flips a bit in a random file of a stopped member. The member must start intact, or refuse with a
+/// reason, after which the file is restored. It must never open with data missing.
 final class FlippedBit {
 
     private static final String KEY = "faults/snapshots";
@@ -33,7 +33,7 @@ final class FlippedBit {
                 return;
             }
             target.kill();
-            // A process that has run since may have promised the others something.
+            // Do not roll back a member that has run since: it may have voted or acknowledged.
             if (!opens && damage.undo()) {
                 target.start();
             } else if (!scene.isAlone()) {

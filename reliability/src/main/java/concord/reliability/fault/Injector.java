@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Makes faults happen, and ends them.
+/// Injects and heals faults.
 public final class Injector {
 
     private final Scene scene;
@@ -18,9 +18,9 @@ public final class Injector {
         this.network = new NetworkFaults(scene);
     }
 
-    /// Makes a fault happen.
+    /// Injects a fault.
     ///
-    /// @return what ends it; empty when it did not take hold
+    /// @return the action that heals it; empty if it could not be injected
     public Optional<Runnable> begin(Fault fault) {
         Machine target = target(fault);
         int variant = fault.variant();
@@ -47,12 +47,12 @@ public final class Injector {
         };
     }
 
-    /// What is done to a process needs one: a fault before, or with it, may have ended it.
+    /// Injects a fault only if the process is running; another fault may have ended it.
     private static Optional<Runnable> ofProcess(Machine target, Supplier<Runnable> fault) {
         return target.isRunning() ? Optional.of(fault.get()) : Optional.empty();
     }
 
-    /// Who leads already is not told to: that is done at once, and does nothing.
+    /// Never targets the current leader, which would be a no-op.
     private Optional<Runnable> transfer(Machine target) {
         boolean leads = scene.probe().leader().filter(target::equals).isPresent();
         Machine to = leads ? scene.next(target) : target;

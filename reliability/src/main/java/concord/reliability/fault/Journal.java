@@ -1,11 +1,11 @@
 package concord.reliability.fault;
 
-/// Is told what happens while faults do.
+/// Receives events and anomalies during faults.
 public interface Journal {
 
-    /// Notes something.
+    /// Records an event.
     void event(String text);
 
-    /// Notes something that must not be.
+    /// Records a violation.
     void anomaly(String text);
 }

@@ -3,9 +3,9 @@ package concord.reliability.fault;
 import concord.reliability.world.Machine;
 import java.util.Optional;
 
-/// A member that has lost its directory `raft/` alone: a volume that is not mounted, half a
-/// restore. It has acknowledged what it no longer has, so it must not open and vote. What helps is
-/// to remove it, to empty its disk and to add it again.
+/// Removes only a member's `raft/` directory, as an unmounted volume or a partial restore would.
+/// The member has lost acknowledged entries, so it must not open and vote. The remedy is to remove,
+/// wipe and re-add it.
 final class LostLog {
 
     private final Scene scene;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// What happens to machines: their processes, their power, their clocks, their disks.
+/// Process, power, clock and disk faults.
 final class MachineFaults {
 
     private static final Duration[] JUMPS = {
@@ -19,7 +19,7 @@ final class MachineFaults {
         Duration.ofDays(400)
     };
 
-    /// So long that several writes wait for one sync, and go into the next together.
+    /// A sync delay long enough for several writes to be batched into the next sync.
     private static final int GATHERING_MILLIS = 300;
 
     private static final int WRITERS = 4;
@@ -53,7 +53,7 @@ final class MachineFaults {
         return losePower(scene.world().machines(), false);
     }
 
-    /// Takes sectors from the middle of what several writes put there.
+    /// Drops sectors from the middle of a batch of writes.
     Runnable loseSectors(Machine target, int variant) {
         List<Machine> targets = variant % 2 == 0 ? List.of(target) : scene.world().machines();
         targets.forEach(it -> it.slowDisk(GATHERING_MILLIS));
@@ -118,7 +118,7 @@ final class MachineFaults {
         return () -> {
             target.slowDisk(0);
             target.failingDisk(false, false);
-            // One whose disk failed has given up, or is about to.
+            // A member whose disk failed has exited or is about to.
             if (variant % 4 < 2) {
                 target.kill();
                 target.start();
@@ -126,7 +126,7 @@ final class MachineFaults {
         };
     }
 
-    /// Starts a member with the other build, as when a cluster is upgraded one by one.
+    /// Restarts a member with the other build, as in a rolling upgrade.
     Runnable build(Machine target) {
         scene.otherImage().ifPresent(image -> target.restart(target.usual().image(image)));
         scene.journal().event(target.name() + " runs the other build");

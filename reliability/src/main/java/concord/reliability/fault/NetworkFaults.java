@@ -4,7 +4,7 @@ import concord.reliability.world.Machine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is cut between members.
+/// Network partitions.
 final class NetworkFaults {
 
     private final Scene scene;
@@ -35,7 +35,7 @@ final class NetworkFaults {
 
     Runnable oneWay(Machine target, int variant) {
         boolean mute = variant % 2 == 0;
-        scene.journal().event(target.name() + (mute ? " is not heard" : " does not hear"));
+        scene.journal().event(target.name() + (mute ? " cannot send" : " cannot receive"));
         List<Runnable> mends = new ArrayList<>();
         for (Machine machine : scene.world().machines()) {
             if (machine != target) {

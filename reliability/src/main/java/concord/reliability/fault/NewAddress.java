@@ -4,8 +4,8 @@ import concord.reliability.world.Machine;
 import java.util.List;
 import java.util.Optional;
 
-/// A member that comes back at another address, with `cluster.members` corrected: on all members,
-/// which are started anew, or only on the one that has moved. All have to serve.
+/// Restarts a member at a new address, with `cluster.members` updated either on all members, which
+/// restart too, or only on that one. All members must then serve.
 final class NewAddress {
 
     private final Scene scene;

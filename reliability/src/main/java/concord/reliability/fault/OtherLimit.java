@@ -6,15 +6,14 @@ import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A member that allows larger values than the others, as while the limit is raised one by one, and
-/// such a value. It is written or refused; all members go on serving.
+/// Raises one member's value size limit, as in a rolling change, and writes a value that only it
+/// allows. The write may succeed or fail, but all members must keep serving.
 final class OtherLimit {
 
     private static final String KEY = "faults/larger";
     private static final String RAISED = "--limits-value-max-bytes=32MiB";
 
-    /// Beyond the largest entry of the others, which allow 16 MiB; and beyond what they take in one
-    /// message.
+    /// Sizes above the others' 16 MiB entry limit, and above their message limit.
     private static final int[] BYTES = {18_900_000, 24_000_000};
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

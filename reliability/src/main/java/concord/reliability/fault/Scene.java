@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// Where a fault happens, and what all of them have to ask there.
+/// The context and the checks shared by all faults.
 ///
 /// @param world the machines
-/// @param probe asks members
-/// @param journal is told what happens
-/// @param random draws what a fault leaves open
-/// @param patience how soon a member has to serve once it is open
-/// @param otherImage another build, if there is one
+/// @param probe queries members
+/// @param journal records events
+/// @param random makes a fault's random choices
+/// @param patience the time for a member to serve once it is open
+/// @param otherImage an optional second build
 public record Scene(
         World world,
         Probe probe,
@@ -39,7 +39,7 @@ public record Scene(
         return world.machines().size() == 1;
     }
 
-    /// The member after one, in the order of their numbers; itself when it is alone.
+    /// Returns the next member by number, or the same one if it is alone.
     Machine next(Machine machine) {
         return world.machines().get(machine.number() % world.machines().size());
     }
@@ -52,9 +52,9 @@ public record Scene(
         return probe.isOpen(machine);
     }
 
-    /// Waits until a member that was started is open, serves, and has the state of all others.
+    /// Waits until a started member is open, serves, and has the same state as the others.
     ///
-    /// @return what it does not; empty when it does all of that
+    /// @return the unmet condition, if any
     Optional<String> shortcoming(Machine machine) {
         if (!opens(machine)) {
             return Optional.of("does not open");
@@ -73,13 +73,13 @@ public record Scene(
                                                 .filter(it -> it.stream().distinct().count() == 1)
                                                 .isPresent(),
                                 patience);
-        return equal ? Optional.empty() : Optional.of("opens and has not the state of the others");
+        return equal ? Optional.empty() : Optional.of("opens, but its state differs from the others'");
     }
 
-    /// Notes an anomaly unless a member that was started is whole.
+    /// Records an anomaly unless a started member becomes healthy.
     ///
-    /// @param when what happened before
-    /// @return whether it is
+    /// @param when describes the preceding fault
+    /// @return whether the member is healthy
     boolean requireWhole(Machine machine, String when) {
         Optional<String> shortcoming = shortcoming(machine);
         shortcoming.ifPresent(it ->
@@ -88,14 +88,14 @@ public record Scene(
         return shortcoming.isEmpty();
     }
 
-    /// The same of all members, until one is not.
+    /// Checks all members, stopping at the first unhealthy one.
     boolean requireAllWhole(String when) {
         return world.machines().stream().allMatch(machine -> requireWhole(machine, when));
     }
 
-    /// Notes how a member that has ended explains itself, or that it does not.
+    /// Records the reason that a member gave for exiting, or an anomaly if it gave none.
     ///
-    /// @param about what it has to name
+    /// @param about text that the reason must contain
     void requireCause(Machine machine, String about) {
         Optional<String> cause =
                 machine.said().stream()
@@ -140,9 +140,9 @@ public record Scene(
         change(machine, true, () -> probe.add(next(machine), machine, address));
     }
 
-    /// The same once, whatever comes of it.
+    /// Makes one attempt to add a member.
     ///
-    /// @return whether it is a member
+    /// @return whether it is now a member
     boolean tryToAdd(Machine machine) {
         String address = world.network().raftAddress(machine.number());
         return Connection.isOk(probe.add(next(machine), machine, address));

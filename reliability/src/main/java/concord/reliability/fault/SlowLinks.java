@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Links that carry a few megabytes a second, and a value that takes seconds on them. It has to be
-/// written, and all members have to serve meanwhile.
+/// Throttles links to a few megabytes per second and writes a value that takes seconds to
+/// replicate. The write must succeed, and all members must keep serving.
 final class SlowLinks {
 
     private static final String KEY = "faults/large";
@@ -19,7 +19,7 @@ final class SlowLinks {
     private static final int BYTES_FROM = 10_000_000;
     private static final int BYTES_TO = 15_000_000;
 
-    /// Some times as long as it takes.
+    /// Several times the expected duration.
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Scene scene;
@@ -33,7 +33,7 @@ final class SlowLinks {
         int delay = scene.random().nextInt(DELAY_FROM_MILLIS, DELAY_TO_MILLIS);
         int bytes = scene.random().nextInt(BYTES_FROM, BYTES_TO);
         Machine through = machines.get(variant % machines.size());
-        // The play before may have restarted it.
+        // The previous scenario may have restarted the member.
         if (!Waiting.until(() -> scene.probe().serves(through), LIMIT)) {
             return Optional.empty();
         }

@@ -4,14 +4,13 @@ import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A member with a small disk, and one key that is overwritten until the log of that is larger than
-/// the disk. The data would fit many times, so the member makes room, goes on, and starts again
-/// after it was stopped.
+/// Gives a member a small disk and overwrites one key until the total log exceeds it. The live data
+/// is far smaller, so the member must reclaim space, keep running and survive a restart.
 final class SmallDisk {
 
     private static final String KEY = "faults/overwritten";
 
-    /// `limits.disk-reserve`, and as much again.
+    /// Twice `limits.disk-reserve`.
     private static final int ROOM_MEGABYTES = 128;
 
     private static final int BYTES = 200_000;

@@ -7,8 +7,8 @@ import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A member with half the heap of the others, and more data than fit into it. Writes are refused in
-/// time; nobody dies, keys can be deleted, and then writes are accepted again.
+/// Halves one member's heap and writes more data than fits. Writes must be rejected before any
+/// member crashes, deletes must work, and writes must then resume.
 final class SmallHeap {
 
     private static final String PREFIX = "faults/fill/";
@@ -50,7 +50,7 @@ final class SmallHeap {
                 fine = false;
                 scene.journal()
                         .anomaly(
-                                "%s died of what was written%n%s"
+                                "%s crashed while the store was filled%n%s"
                                         .formatted(machine.name(), machine.lastLines()));
                 machine.mayEnd();
             }
@@ -59,7 +59,7 @@ final class SmallHeap {
             scene.journal().anomaly("nothing can be deleted from a full store");
         }
         if (fine) {
-            scene.requireWhole(target, "after what was too much is deleted");
+            scene.requireWhole(target, "after the excess data was deleted");
         }
         return Optional.of(() -> {
             target.restart(target.usual());

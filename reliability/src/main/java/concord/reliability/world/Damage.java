@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// A bit that was flipped in a file.
 public final class Damage {
 
-    /// Logs are preallocated with zeros, which nobody reads.
+    /// Logs are preallocated with zeros, which are never read.
     private static final int TRIES_FOR_NO_ZERO = 1_000;
 
     private final Path directory;
@@ -29,7 +29,7 @@ public final class Damage {
         this.after = after;
     }
 
-    /// Flips a bit in any file below a directory.
+    /// Flips a bit in a random file below a directory.
     static Damage flip(Path directory, RandomGenerator random) {
         try (Stream<Path> found = Files.walk(directory)) {
             List<Path> files =

@@ -10,8 +10,8 @@ import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// The page that `faults.c` maps as well: what this process wants of a member's clock and disk, and
-/// what was written there and not synced.
+/// The memory page shared with `faults.c`. It controls a member's clock and disk, and tracks its
+/// unsynced writes.
 final class Disk {
 
     private static final long CLOCK_OFFSET = 0;
@@ -29,11 +29,11 @@ final class Disk {
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
 
-    /// What is known of a file.
+    /// The unsynced range of a file.
     ///
-    /// @param wasSynced whether it ever was
-    /// @param from where what may be lost begins
-    /// @param to where it ends; not after `from` when nothing may be lost
+    /// @param wasSynced whether the file was ever synced
+    /// @param from the start of the range
+    /// @param to its end; at most `from` if the range is empty
     record Unsynced(boolean wasSynced, long from, long to) {}
 
     private final MemorySegment page;
@@ -72,7 +72,7 @@ final class Disk {
         page.set(INT, SYNCS_DO_NOTHING, nothing ? 1 : 0);
     }
 
-    /// Ends the process right after that many renames among its snapshots; 0 is never.
+    /// Kills the process after this many snapshot renames; 0 disables it.
     void dieAfterRenames(int count) {
         page.set(INT, RENAMES_LEFT, count);
     }
@@ -82,7 +82,7 @@ final class Disk {
         return page.get(LONG, SYNCS) > 0 && page.get(LONG, CLOCK_READS) > 0;
     }
 
-    /// What may be lost of the file with this inode.
+    /// Returns the unsynced range of the file with this inode.
     Unsynced unsynced(long inode) {
         for (int i = 0; i < FILES; i++) {
             if (file(i, 0) == inode) {
@@ -99,7 +99,7 @@ final class Disk {
         return new Unsynced(true, 0, 0);
     }
 
-    /// Forgets all files: what is there now is what the disk holds.
+    /// Clears the tracking, so that the current contents count as durable.
     void forgetFiles() {
         page.asSlice(TABLE).fill((byte) 0);
     }

@@ -4,20 +4,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How the process of a member is started: where it lives, with `faults.c` preloaded and the agent
-/// on its module path.
+/// Starts a member in its network namespace, with `faults.c` preloaded and the agent on its module
+/// path.
 ///
 /// @param number the member's number
-/// @param network where it lives
+/// @param network the network
 /// @param agent the jar of the agent
 /// @param library `faults.c`, compiled
 record Launch(int number, Network network, Path agent, Path library) {
 
-    /// The process to be.
+    /// Prepares the process.
     ///
-    /// @param directory the machine's
-    /// @param data where the member keeps its data
-    /// @param page what it shares with [Disk]
+    /// @param directory the machine's directory
+    /// @param data the member's data directory
+    /// @param page the file shared with [Disk]
     ProcessBuilder prepare(Setup setup, Path directory, Path data, Path page) {
         List<String> command = new ArrayList<>(Network.enter(number));
         command.addAll(

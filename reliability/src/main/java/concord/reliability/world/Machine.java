@@ -31,7 +31,7 @@ public final class Machine {
     private @Nullable Process process;
     private boolean mayEnd;
 
-    /// How much the processes before this one had said.
+    /// The length of the output of earlier processes.
     private long saidBefore;
 
     Machine(int number, Path directory, Launch launch, Setup usual, Disk disk) {
@@ -53,29 +53,29 @@ public final class Machine {
         return "n" + number;
     }
 
-    /// Where its agent listens.
+    /// Returns the agent's address.
     public String address() {
         return Network.address(number);
     }
 
-    /// Where the member keeps its data.
+    /// Returns the data directory.
     public Path data() {
         return directory.resolve("data");
     }
 
-    /// What members are started with as a rule.
+    /// Returns the default setup.
     public Setup usual() {
         return usual;
     }
 
-    /// Starts the process anew with something else, or with what is usual.
+    /// Restarts the process with the given setup.
     public synchronized void restart(Setup with) {
         kill();
         setup = with;
         start();
     }
 
-    /// Starts the process, unless it runs; it is not yet ready then.
+    /// Starts the process if it is not running. Does not wait for readiness.
     public synchronized void start() {
         if (isRunning()) {
             return;
@@ -96,22 +96,22 @@ public final class Machine {
         return directory.resolve("output");
     }
 
-    /// Whether the process is there, running or paused.
+    /// Whether the process is alive, even if paused.
     public synchronized boolean isRunning() {
         return process != null && process.isAlive();
     }
 
-    /// Whether it has ended, and nobody made it.
+    /// Whether the process exited unexpectedly.
     public synchronized boolean endedByItself() {
         return process != null && !process.isAlive() && !mayEnd;
     }
 
-    /// Takes it for no fault when the process ends, until the next start.
+    /// Treats an exit as expected until the next start.
     public synchronized void mayEnd() {
         mayEnd = true;
     }
 
-    /// Ends it as kill -9 does.
+    /// Sends SIGKILL.
     public synchronized void kill() {
         mayEnd = true;
         if (process != null) {
@@ -120,7 +120,7 @@ public final class Machine {
         }
     }
 
-    /// Asks the process to end, as a supervisor does, and kills it when it has not in time.
+    /// Stops the process gracefully, and kills it after the time limit.
     public synchronized void stop(Duration limit) {
         mayEnd = true;
         if (process != null) {
@@ -140,10 +140,10 @@ public final class Machine {
         }
     }
 
-    /// Takes from the disk of the dead process what was not synced.
+    /// Discards the dead process's unsynced writes.
     ///
-    /// @param anySectors whether any sectors of it may have been written, and not only a beginning
-    /// @return how many bytes that was
+    /// @param anySectors whether arbitrary sectors survive, rather than a prefix
+    /// @return the number of bytes lost
     public long losePower(boolean anySectors, RandomGenerator random) {
         return Files.exists(data()) ? PowerLoss.strike(data(), disk, anySectors, random) : 0;
     }
@@ -154,13 +154,13 @@ public final class Machine {
         disk.forgetFiles();
     }
 
-    /// Takes away the log of the dead process, with its snapshots and votes, and nothing else.
+    /// Removes only the dead process's log, snapshots and votes.
     public void loseLog() {
         Tools.empty(lost());
         move(data().resolve(LOG), lost().resolve(LOG));
     }
 
-    /// Puts back what [#loseLog] took.
+    /// Undoes [#loseLog].
     public void findLog() {
         Tools.empty(data().resolve(LOG));
         Tools.run("rmdir", data().resolve(LOG).toString());
@@ -176,9 +176,9 @@ public final class Machine {
         return Damage.flip(data(), random);
     }
 
-    /// Moves the data of the dead process to a disk of its own, in memory.
+    /// Moves the dead process's data to a separate in-memory disk.
     ///
-    /// @param megabytes how much room there is besides the data
+    /// @param megabytes the free space to leave
     public void toSmallDisk(long megabytes) {
         Path before = directory.resolve("before");
         move(data(), before);
@@ -201,7 +201,7 @@ public final class Machine {
         disk.forgetFiles();
     }
 
-    /// How much room is left where the data are.
+    /// Returns the free space on the data disk.
     public long roomMegabytes() {
         return data().toFile().getUsableSpace() >> 20;
     }
@@ -214,12 +214,12 @@ public final class Machine {
         }
     }
 
-    /// Stops it in its tracks.
+    /// Suspends the process.
     public synchronized void pause() {
         signal("-STOP");
     }
 
-    /// Lets it go on.
+    /// Resumes the process.
     public synchronized void resume() {
         signal("-CONT");
     }
@@ -247,13 +247,13 @@ public final class Machine {
         disk.writesFail(writes);
     }
 
-    /// Kills the process right after that many more renames among its snapshots; 0 is never.
+    /// Kills the process after this many more snapshot renames; 0 disables it.
     public synchronized void dieAfterRenames(int count) {
         mayEnd |= count > 0;
         disk.dieAfterRenames(count);
     }
 
-    /// Makes the disk say that it has synced what it has not.
+    /// Makes syncs report success without syncing.
     public void lyingDisk(boolean lies) {
         disk.syncsDoNothing(lies);
     }
@@ -263,7 +263,7 @@ public final class Machine {
         return disk.isInUse();
     }
 
-    /// What the process has said since its start.
+    /// Returns the output of the current process.
     public List<String> said() {
         try {
             byte[] all = Files.readAllBytes(output());
@@ -276,7 +276,7 @@ public final class Machine {
         }
     }
 
-    /// The end of what the process has said.
+    /// Returns the last lines of the output.
     public String lastLines() {
         List<String> lines = said();
         return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()

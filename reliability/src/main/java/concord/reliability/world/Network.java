@@ -6,14 +6,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A bridge, and a network namespace for each member with one leg on it. This process stands on the
-/// bridge and always reaches all of them, at full speed; what goes between members can be cut, each
-/// way, and slowed.
+/// A bridge with one network namespace per member. This process always reaches every member at full
+/// speed; traffic between members can be throttled, or dropped in either direction.
 ///
-/// A member has a range of addresses: one at which this process reaches it, and one for the other
-/// members, which can be changed.
+/// Each member has a fixed address for this process and a changeable one for its peers.
 ///
-/// It is built inside a network namespace of this process, and gone with it.
+/// The network lives in this process's own namespace and disappears with it.
 public final class Network {
 
     static final int RAFT_PORT = 7000;
@@ -23,7 +21,7 @@ public final class Network {
     private static final String HARNESS = PREFIX + "255.254";
     private static final int FIRST_RAFT_HOST = 10;
 
-    /// The last part of the address for other members, by number.
+    /// The last octet of each member's Raft address.
     private final int[] raftHosts;
 
     /// Builds the network.
@@ -70,19 +68,19 @@ public final class Network {
         return PREFIX + member + "." + raftHosts[member - 1];
     }
 
-    /// The same with the port.
+    /// The Raft address, with its port.
     public String raftAddress(int member) {
         return raftHost(member) + ":" + RAFT_PORT;
     }
 
-    /// What `cluster.members` has to be now.
+    /// Returns the current value for `cluster.members`.
     String clusterMembers() {
         return IntStream.rangeClosed(1, members())
                 .mapToObj(number -> "n" + number + "@" + raftAddress(number))
                 .collect(Collectors.joining(","));
     }
 
-    /// Gives a member another address; the old one is nobody's then.
+    /// Gives a member a new address and leaves the old one unused.
     public void move(int member) {
         move(member, raftHosts[member - 1] + 1);
     }
@@ -98,7 +96,7 @@ public final class Network {
         inside(member, "ip", "addr", "add", raftHost(member) + "/16", "dev", "eth0");
     }
 
-    /// What to put before a command so that it runs where a member lives.
+    /// Returns the command prefix that enters a member's namespace.
     static List<String> enter(int member) {
         return List.of("nsenter", "--net=/run/netns/" + namespace(member));
     }
@@ -109,12 +107,12 @@ public final class Network {
         Tools.run(all.toArray(String[]::new));
     }
 
-    /// Loses everything that one member sends to another.
+    /// Drops all traffic from one member to another.
     public void cut(int from, int to) {
         inside(to, "iptables", "-w", "-A", "INPUT", "-s", range(from), "-j", "DROP");
     }
 
-    /// Lets through what one member sends to another, after one [#cut].
+    /// Undoes one [#cut].
     public void mend(int from, int to) {
         inside(to, "iptables", "-w", "-D", "INPUT", "-s", range(from), "-j", "DROP");
     }
@@ -123,11 +121,11 @@ public final class Network {
         return PREFIX + member + ".0/24";
     }
 
-    /// Slows what a member sends to the others, all together.
+    /// Throttles a member's total traffic to its peers.
     ///
-    /// @param kilobytesPerSecond how much goes through
-    /// @param delayMillis how long it waits at most while more is sent; what does not find room in
-    ///   that queue is lost, and TCP sends it again
+    /// @param kilobytesPerSecond the bandwidth
+    /// @param delayMillis the maximum queueing delay; excess packets are dropped, and TCP
+    ///     retransmits them
     public void slow(int member, int kilobytesPerSecond, int delayMillis) {
         int queueBytes = kilobytesPerSecond * delayMillis;
         traffic(member, "qdisc add dev eth0 root handle 1: htb default 2");

@@ -11,23 +11,21 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// What a loss of power does to a directory: files that were never synced are gone, and of others
-/// what was written since the last sync, but for what had reached the disk already. That is a
-/// beginning of it, or any sectors: a disk writes them in whatever order it likes.
+/// Simulates a power loss in a directory. Files that were never synced disappear. Other files keep
+/// only part of their unsynced writes: a prefix, or arbitrary sectors, since disks reorder writes.
 ///
-/// The log is preallocated with zeros, so zeros stand where the loss was. A file of one sector is
-/// written over in place, and has its old bytes or its new ones: the new ones stay. Names are not
-/// lost: what was renamed stays renamed.
+/// Lost data becomes zeros, because the log is preallocated with them. A single-sector file is
+/// overwritten atomically and keeps its new content. Renames are not undone.
 final class PowerLoss {
 
     private static final int SECTOR_BYTES = 512;
 
     private PowerLoss() {}
 
-    /// Takes it away. The process that wrote there has to be dead.
+    /// Discards unsynced writes. The writing process must be dead.
     ///
-    /// @param anySectors whether any sectors may have been written, and not only a beginning
-    /// @return how many bytes were lost
+    /// @param anySectors whether arbitrary sectors survive, rather than a prefix
+    /// @return the number of bytes lost
     static long strike(Path directory, Disk disk, boolean anySectors, RandomGenerator random) {
         long lost = 0;
         try (Stream<Path> found = Files.walk(directory)) {

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a member is started with, as its operator may change it.
+/// The operator-controlled configuration of a member.
 ///
-/// @param image the build that it runs
-/// @param heapMegabytes the largest heap
-/// @param settings options of `concord start` besides those that make it a member
+/// @param image the build to run
+/// @param heapMegabytes the maximum heap size
+/// @param settings options of `concord start` in addition to those for membership
 public record Setup(Path image, int heapMegabytes, List<String> settings) {
 
     /// Keeps a copy.
@@ -16,17 +16,17 @@ public record Setup(Path image, int heapMegabytes, List<String> settings) {
         settings = List.copyOf(settings);
     }
 
-    /// The same with another build.
+    /// Returns a copy with another build.
     public Setup image(Path other) {
         return new Setup(other, heapMegabytes, settings);
     }
 
-    /// The same with another heap.
+    /// Returns a copy with another heap size.
     public Setup heapMegabytes(int other) {
         return new Setup(image, other, settings);
     }
 
-    /// The same with one more option.
+    /// Returns a copy with an additional option.
     public Setup with(String option) {
         List<String> all = new ArrayList<>(settings);
         all.add(option);

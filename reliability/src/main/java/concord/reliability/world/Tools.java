@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs programs of the operating system, and what there is no program for.
+/// Runs system commands and file operations.
 final class Tools {
 
     private Tools() {}
 
-    /// Deletes a directory, if it is there, and makes it anew.
+    /// Recreates a directory as empty.
     static void empty(Path directory) {
         try {
             if (Files.exists(directory)) {
@@ -30,7 +30,7 @@ final class Tools {
         }
     }
 
-    /// How much the files below a directory take, in whole megabytes, rounded up.
+    /// Returns the size of a directory tree in megabytes, rounded up.
     static long megabytes(Path directory) {
         try (Stream<Path> files = Files.walk(directory)) {
             long bytes = 0;
@@ -43,9 +43,9 @@ final class Tools {
         }
     }
 
-    /// Runs one to its end.
+    /// Runs a command to completion.
     ///
-    /// @throws IllegalStateException when it fails, with what it said
+    /// @throws IllegalStateException with the command's output, if it fails
     static void run(String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -7,14 +7,14 @@ import java.util.List;
 /// All machines and the network between them.
 public final class World implements AutoCloseable {
 
-    /// What the world is made of.
+    /// The configuration of the test environment.
     ///
-    /// @param members how many members the cluster has
-    /// @param image the image that they run from
+    /// @param members the cluster size
+    /// @param image the image to run
     /// @param agent the jar of the agent
     /// @param faults the source of `faults.c`
-    /// @param directory where everything is kept; emptied first
-    /// @param settings settings of every member besides those that make it one
+    /// @param directory the working directory, which is emptied first
+    /// @param settings settings for every member in addition to those for membership
     public record Matter(
             int members,
             Path image,
@@ -38,7 +38,7 @@ public final class World implements AutoCloseable {
         this.network = network;
     }
 
-    /// Makes the world. No process runs yet.
+    /// Creates the environment without starting any process.
     public static World make(Matter matter) {
         Tools.empty(matter.directory());
         Path library = matter.directory().resolve("faults.so");

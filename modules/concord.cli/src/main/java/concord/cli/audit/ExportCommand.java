@@ -61,7 +61,7 @@ final class ExportCommand extends AuditCommand {
         while (each.hasNext() && !out.checkError()) {
             out.print(each.next() + "\n");
         }
-        if (out.checkError()) { // which flushes
+        if (out.checkError()) { // also flushes
             terminal().complain("cannot write the output: the exported trail is incomplete");
             return ExitCode.FAILED;
         }

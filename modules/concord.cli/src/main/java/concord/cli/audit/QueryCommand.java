@@ -82,12 +82,12 @@ final class QueryCommand extends AuditCommand {
             if (!json && each.hasNext()) {
                 out.println(row("TIME", "OPERATION", "RESULT", "USER", "REMOTE", "WHAT"));
             }
-            while (each.hasNext() && !out.checkError()) { // who reads it may have enough
+            while (each.hasNext() && !out.checkError()) { // the reader may close the pipe early
                 String line = each.next();
                 out.println(json ? line : row(line));
             }
         }
-        return out.checkError() ? ExitCode.FAILED : ExitCode.OK; // which flushes
+        return out.checkError() ? ExitCode.FAILED : ExitCode.OK; // also flushes
     }
 
     private static String row(String... cells) {

@@ -143,7 +143,7 @@ public final class GenerateCommand implements Callable<Integer> {
                     json -> write(json, out, authority.orElse(out), hosts, made));
             return ExitCode.OK;
         } catch (OutputGoneException e) {
-            return ExitCode.OK; // the files are there, and nobody is there to be told
+            return ExitCode.OK; // the files were written; only the pipe is closed
         } catch (UsageException e) {
             terminal.complain(String.valueOf(e.getMessage()));
             return ExitCode.USAGE;

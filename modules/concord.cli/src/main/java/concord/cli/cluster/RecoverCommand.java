@@ -95,7 +95,7 @@ public final class RecoverCommand implements Callable<Integer> {
             answer.tell(text(settings, recovery), json -> write(json, settings, recovery));
             return ExitCode.OK;
         } catch (IOException e) {
-            return ExitCode.OK; // it is recovered, and nobody is there to be told
+            return ExitCode.OK; // recovery succeeded; only the pipe is closed
         } catch (ConcordException e) {
             terminal.complain("recovery failed: " + e.getMessage());
             return ExitCode.FAILED;

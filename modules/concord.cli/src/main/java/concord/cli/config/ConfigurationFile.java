@@ -67,7 +67,7 @@ public final class ConfigurationFile {
                     .filter(name -> MEANT.matcher(name).matches())
                     .min(Comparator.naturalOrder());
         } catch (IOException e) {
-            return Optional.empty(); // a directory that cannot be listed is no place for settings
+            return Optional.empty(); // treat an unlistable directory as empty
         }
     }
 }

@@ -78,7 +78,7 @@ final class YamlFile {
         LoadSettings load =
                 LoadSettings.builder()
                         .setAllowNonScalarKeys(true)
-                        .setSchema(new CoreSchema()) // in which '~' is no value either
+                        .setSchema(new CoreSchema()) // so that '~' is null too
                         .build();
         String text = Typed.decoded(Files.readAllBytes(file)).replace(NO_BREAK_SPACE, ' ');
         StreamReader reader = new StreamReader(load, text);

@@ -103,7 +103,7 @@ public final class Answer {
 
     private void check() throws IOException {
         PrintStream out = terminal.out();
-        if (out.checkError()) { // which flushes
+        if (out.checkError()) { // also flushes
             throw Output.failure(out);
         }
     }

@@ -231,7 +231,7 @@ public final class BackupCommands {
                 new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8));
         String line = typed.readLine();
         if (line == null || !terminal.errIsScreen()) {
-            terminal.err().println(); // nobody has ended the line of the question
+            terminal.err().println(); // end the prompt's line
         }
         return line != null && line.strip().equals("yes");
     }

@@ -54,7 +54,7 @@ final class BenchLoad {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         this.prefix = "concord-bench/%016x/".formatted(random.nextLong());
         byte[] bytes = new byte[plan.size()];
-        random.nextBytes(bytes); // which cannot be compressed
+        random.nextBytes(bytes); // incompressible
         this.value = Value.raw(bytes);
     }
 

@@ -272,7 +272,7 @@ public final class ClusterCommands {
                     && members.stream().anyMatch(it -> it.id().equals(old))
                     && members.stream().anyMatch(it -> it.id().equals(joining.id()));
         } catch (ConcordException e) {
-            return false; // nobody tells
+            return false; // unknown
         }
     }
 

@@ -67,7 +67,7 @@ final class ExportCommand {
         Store store = call.store();
         long count =
                 Files.exists(file) && !Files.isRegularFile(file)
-                        ? into(call, store, range, file) // a pipe or a device stays what it is
+                        ? into(call, store, range, file) // never replace a pipe or device
                         : replace(call, store, range, file.toFile().getCanonicalFile().toPath());
         if (count == 0) {
             call.option(PREFIX).ifPresent(prefix -> Globs.explain(call, prefix));
@@ -86,7 +86,7 @@ final class ExportCommand {
         Path unfinished =
                 Files.createTempFile(
                         Optional.ofNullable(file.getParent()).orElseThrow(), ".export", ".part");
-        unfinished.toFile().deleteOnExit(); // Ctrl-C executes nothing of what follows
+        unfinished.toFile().deleteOnExit(); // Ctrl-C skips the cleanup below
         try {
             long count = into(call, store, range, unfinished);
             if (Files.exists(file)) {
@@ -101,7 +101,7 @@ final class ExportCommand {
 
     private static long into(Call call, Store store, Range range, Path file) throws IOException {
         Terminal terminal = call.shell().terminal();
-        long total = terminal.errIsScreen() ? store.count(range) : 0; // which looks at all of them
+        long total = terminal.errIsScreen() ? store.count(range) : 0; // counting scans the range
         long count = 0;
         try (Progress progress = new Progress(terminal, "export", total);
                 Stream<Entry> entries = store.stream(range);

@@ -46,7 +46,7 @@ final class ImportedValues implements ImportSource {
         value(first, value);
         if (isFirst && !inArray && begun == line) {
             hasLines = true;
-            restOfLine(read(), value); // which is empty, or makes the value a broken one
+            restOfLine(read(), value); // trailing text makes the value invalid
         }
         isFirst = false;
         return value.toByteArray();

@@ -104,7 +104,7 @@ final class LockCommand {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            atExit.join(); // it runs
+            atExit.join(); // the hook is already running
         }
         return code;
     }

@@ -45,7 +45,7 @@ final class OperationMetrics implements OperationObserver {
     private static final int NO_LEVEL = Consistency.values().length;
     private static final int LEVELS = NO_LEVEL + 1;
 
-    @SuppressWarnings("EnumOrdinal") // a map costs more than there is to spend on a read
+    @SuppressWarnings("EnumOrdinal") // a map lookup is too slow for reads
     private static int index(OperationKind kind) {
         return kind.ordinal() * LEVELS;
     }
@@ -84,7 +84,7 @@ final class OperationMetrics implements OperationObserver {
         /// fails, the value holds until later successes catch up, because a counter must never
         /// decrease.
         synchronized long succeeded() {
-            long failed = begunAndFailed.sum(); // first: a read is begun before it fails
+            long failed = begunAndFailed.sum(); // read first: a start precedes its failure
             told = Math.max(told, succeeded.sum() + begun.sum() - failed);
             return told;
         }

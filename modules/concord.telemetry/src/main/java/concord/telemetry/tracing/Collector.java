@@ -74,7 +74,7 @@ record Collector(String url, Map<String, String> headers, String serviceName) {
         try {
             return URLDecoder.decode(text.strip().replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            return text.strip(); // it has a '%' of its own
+            return text.strip(); // contains a literal '%'
         }
     }
 }

@@ -44,7 +44,7 @@ final class Contexts {
         }
         TraceStateBuilder state = TraceState.builder();
         String[] members = text.split(",", -1);
-        for (int i = members.length - 1; i >= 0; i--) { // the builder puts each one first
+        for (int i = members.length - 1; i >= 0; i--) { // the builder prepends
             int equals = members[i].indexOf('=');
             if (equals > 0) {
                 state.put(

@@ -133,7 +133,7 @@ final class BackupService {
     }
 
     /// Returns the call's upload, which is aborted if the call ends first.
-    @SuppressWarnings("unchecked") // a call has one method, which makes one kind of them
+    @SuppressWarnings("unchecked") // a call's method fixes the result type
     private <R> Upload<R> upload(Call call, Function<InputStream, R> work) {
         return (Upload<R>)
                 uploads.computeIfAbsent(

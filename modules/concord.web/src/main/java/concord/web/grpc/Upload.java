@@ -62,7 +62,7 @@ final class Upload<R> implements AutoCloseable {
             while (!pieces.offer(piece, LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (result.isDone()) {
                     var _ = result();
-                    return; // it has read enough
+                    return; // the reader has finished
                 }
             }
         } catch (InterruptedException e) {

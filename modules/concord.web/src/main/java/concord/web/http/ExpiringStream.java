@@ -51,7 +51,7 @@ public final class ExpiringStream<T> implements Iterator<T>, AutoCloseable {
     @Override
     public T next() {
         T entry = entries.next();
-        check(); // what was read after the end may be of another revision
+        check(); // after expiry, the item may be from another revision
         return entry;
     }
 

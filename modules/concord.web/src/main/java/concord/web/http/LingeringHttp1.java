@@ -106,7 +106,7 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
                 throw e;
             }
             if (!closing) {
-                drain.run(); // it came back from a request that it could not even read
+                drain.run(); // Helidon returned on an unparsable request
             }
             return null;
         }

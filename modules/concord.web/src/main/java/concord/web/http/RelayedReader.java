@@ -12,7 +12,7 @@ abstract class RelayedReader extends DataReader {
     /// The delegate, which subclasses may replace.
     DataReader reader;
 
-    @SuppressWarnings("removal") // there is no other way to make a reader of one's own
+    @SuppressWarnings("removal") // the only way to subclass DataReader
     RelayedReader(DataReader reader) {
         super(() -> {
             throw new IllegalStateException("this reader only delegates");

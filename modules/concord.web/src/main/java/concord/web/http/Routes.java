@@ -243,7 +243,7 @@ public final class Routes {
             }
             return Failure.of(e).answer();
         } catch (DataReader.InsufficientDataAvailableException e) {
-            sight.status = Status.BAD_REQUEST_400; // nobody is there to read one
+            sight.status = Status.BAD_REQUEST_400; // for observers only
             throw new CloseConnectionException("the client disconnected during the request", e);
         } catch (CloseConnectionException e) {
             sight.status = Status.BAD_REQUEST_400;

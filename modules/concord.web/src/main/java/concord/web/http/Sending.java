@@ -181,7 +181,7 @@ final class Sending {
     /// Whether `Accept-Encoding` allows gzip, by name or by wildcard (RFC 9110 §12.5.3).
     private boolean takesGzip() {
         if (RequestTimeouts.isFromOldClient()) {
-            return false; // what is compressed while it is sent has no length
+            return false; // streaming compression has no known length
         }
         String accepted =
                 request.headers()

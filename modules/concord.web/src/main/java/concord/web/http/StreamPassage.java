@@ -43,7 +43,7 @@ final class StreamPassage implements RequestTimeouts.Passage {
                 return;
             }
         }
-        var _ = Thread.interrupted(); // it was meant for the passage, which is over
+        var _ = Thread.interrupted(); // clear the timeout's interrupt
         throw new CloseConnectionException("the body transfer timed out");
     }
 }

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Listens, and has a thread for each connection.
+/// Accepts connections and serves each on its own thread.
 final class Agent implements EndpointProvider.Endpoint {
 
     private static final int BACKLOG = 1024;
@@ -40,7 +40,7 @@ final class Agent implements EndpointProvider.Endpoint {
                 connections.add(socket);
                 Thread.startVirtualThread(() -> serve(socket));
             } catch (IOException e) {
-                // closed, or a client that has gone again
+                // the agent was closed, or the client disconnected
             }
         }
     }
@@ -49,7 +49,7 @@ final class Agent implements EndpointProvider.Endpoint {
         try (socket) {
             new Conversation(socket, concord, fault).run();
         } catch (IOException e) {
-            // the client has gone
+            // the client disconnected
         } finally {
             connections.remove(socket);
         }

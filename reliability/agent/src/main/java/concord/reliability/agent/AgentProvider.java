@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Brings the agent to a launcher.
+/// Provides the agent as an endpoint.
 public final class AgentProvider implements EndpointProvider {
 
     private static final Setting<String> HOST =
@@ -18,7 +18,7 @@ public final class AgentProvider implements EndpointProvider {
                     "127.0.0.1",
                     Pattern.compile("\\S+"),
                     "a name or an IP address of this machine",
-                    "Where the agent listens.");
+                    "Listen address of the agent.");
 
     private static final Setting<Integer> PORT =
             Setting.number("agent.port", 7900, 0, 65_535, "The port that the agent listens on.");
@@ -29,9 +29,9 @@ public final class AgentProvider implements EndpointProvider {
                     "none",
                     Pattern.compile("none|no-barrier|wall-clock-expiry"),
                     "none, no-barrier or wall-clock-expiry",
-                    "Which fault the agent builds in.");
+                    "The bug that the agent injects.");
 
-    /// For the service loader.
+    /// Called by the service loader.
     public AgentProvider() {}
 
     @Override

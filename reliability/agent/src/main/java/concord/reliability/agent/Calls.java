@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Calls of the store.
+/// Handles store requests.
 final class Calls {
 
     private final Store store;
@@ -32,7 +32,7 @@ final class Calls {
 
     /// Executes a request.
     ///
-    /// @return whether it is one of these
+    /// @return false if it is not a store request
     boolean execute(JsonNode request, ObjectNode answer) {
         switch (request.path("op").asText()) {
             case "get" -> get(request, answer);

@@ -8,7 +8,7 @@ import concord.core.Concord;
 import concord.core.Member;
 import concord.core.Status;
 
-/// Calls about the member and its cluster.
+/// Handles member and cluster requests.
 final class ClusterCalls {
 
     private final Concord concord;
@@ -19,7 +19,7 @@ final class ClusterCalls {
 
     /// Executes a request.
     ///
-    /// @return whether it is one of these
+    /// @return false if it is not a cluster request
     boolean execute(JsonNode request, ObjectNode answer) {
         Cluster cluster = concord.cluster();
         String id = request.path("id").asText();

@@ -21,11 +21,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
-/// One connection: a line is a request, and the next line the answer to it.
+/// Serves one connection, with one line per request and per response.
 ///
-/// `{"op":"put","key":"a","value":"1"}` is answered with `{"ok":true,…}`, or with
-/// `{"ok":false,"code":"TIMEOUT","message":"…"}`. After a `watch` the connection carries changes
-/// alone, a line for each revision and one now and then that says only that it lives.
+/// `{"op":"put","key":"a","value":"1"}` yields `{"ok":true,…}` or
+/// `{"ok":false,"code":"TIMEOUT","message":"…"}`. After a `watch`, the connection carries only
+/// changes, one line per revision, and heartbeats.
 final class Conversation {
 
     private static final ObjectMapper JSON = new ObjectMapper();

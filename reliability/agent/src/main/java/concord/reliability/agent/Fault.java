@@ -1,12 +1,11 @@
 package concord.reliability.agent;
 
-/// A fault that the agent builds into the product, so that whoever tests the product can show that
-/// he would have found it.
+/// A bug that the agent injects, to prove that the checkers would detect it.
 enum Fault {
     /// None.
     NONE,
-    /// Strong reads are answered without the barrier.
+    /// Strong reads skip the read barrier.
     NO_BARRIER,
-    /// Whether an entry has expired is judged by the wall clock of the member that is asked.
+    /// Expiry uses the wall clock of the serving member.
     WALL_CLOCK_EXPIRY
 }

@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// How operations, results and changes look in JSON. Keys and values are text, but for values of so
-/// many random bytes, of which only the length is told.
+/// The JSON forms of operations, results and changes. Keys and values are text, except that random
+/// filler values are represented by their length.
 final class Shapes {
 
     private Shapes() {}
@@ -68,7 +68,7 @@ final class Shapes {
         return Key.of(node.path("key").asText());
     }
 
-    /// What `if_mod`, `if_value` or `if_absent` says.
+    /// Parses `if_mod`, `if_value` or `if_absent`.
     static Condition condition(JsonNode node) {
         if (node.has("if_mod")) {
             return Condition.modRevision(node.path("if_mod").asLong());

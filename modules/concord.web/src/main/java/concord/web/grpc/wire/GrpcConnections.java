@@ -263,7 +263,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             if (interrupt) {
                 http2.close(true);
             } else {
-                Thread.startVirtualThread(this::leave); // the client may take nothing
+                Thread.startVirtualThread(this::leave); // may block on the client
             }
         }
 
@@ -273,7 +273,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             try {
                 writes.writeNow(BufferData.create(new Frames(0, 32).goAway().toByteArray()));
             } catch (UncheckedIOException e) {
-                end(); // the client has gone
+                end(); // the client disconnected
                 return;
             }
             calls.forEach(LiveStream::stop);

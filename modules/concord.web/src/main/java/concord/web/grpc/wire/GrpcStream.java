@@ -90,7 +90,7 @@ final class GrpcStream implements LiveStream {
         long deadline = messageDeadlineNanos;
         if (deadline != NOTHING && System.nanoTime() - deadline > 0) {
             messageDeadlineNanos = NOTHING;
-            Thread.startVirtualThread(this::refuseLate); // whoever asks has others to look at
+            Thread.startVirtualThread(this::refuseLate); // do not block the polling thread
         }
     }
 
@@ -160,7 +160,7 @@ final class GrpcStream implements LiveStream {
             try {
                 refusal = call.request().during(() -> answer(data, last));
             } finally {
-                ends(refusal); // without memory, too: whoever ends the call then gives it back
+                ends(refusal); // even when out of memory, so that it is released
             }
         }
         if (last) {
@@ -268,7 +268,7 @@ final class GrpcStream implements LiveStream {
     }
 
     private void run(byte[] message) {
-        call.remaining(); // a call that is late is not begun
+        call.remaining(); // do not start an expired call
         method.run(call, message, this::send);
     }
 
@@ -294,7 +294,7 @@ final class GrpcStream implements LiveStream {
             message.writeTo(output);
             output.checkNoSpaceLeft();
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // an array has room for what it was made for
+            throw new UncheckedIOException(e); // the array is sized for the message
         }
         return framed;
     }
@@ -306,7 +306,7 @@ final class GrpcStream implements LiveStream {
         if (refusal != null) {
             refuse(refusal);
         } else if (call.end() != null) {
-            finishUnlessRunning(); // it was ended in between, by one who left it to this thread
+            finishUnlessRunning(); // a concurrent abort left this to the handler
         }
     }
 

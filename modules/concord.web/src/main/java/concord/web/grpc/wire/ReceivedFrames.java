@@ -193,7 +193,7 @@ final class ReceivedFrames {
         if (last) {
             streams.received(stream);
         }
-        byte[] read = fields == null || trailers ? NOTHING : fields; // nobody reads trailers
+        byte[] read = fields == null || trailers ? NOTHING : fields; // trailers are unused
         var frame = new ByteArrayOutputStream(Frame.HEADER_BYTES + read.length);
         int flags = Frame.END_HEADERS | (last ? Frame.END_STREAM : 0);
         Frame.begin(frame, read.length, Frame.HEADERS, flags, stream);
@@ -209,7 +209,7 @@ final class ReceivedFrames {
         return switch (Frame.type(bytes, at)) {
             case Frame.DATA -> {
                 if (over && length > 0) {
-                    answer(new Frames(0, 16).room(length)); // all streams share it
+                    answer(new Frames(0, 16).room(length)); // refill the connection window
                 } else if (Frame.has(Frame.END_STREAM, bytes, at)) {
                     streams.received(stream);
                 }
