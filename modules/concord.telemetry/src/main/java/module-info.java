@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /// module has no telemetry and no overhead.
 ///
 /// @provides concord.core.spi.ObserverProvider metrics (`metrics.*`), tracing (`tracing.*`) and
-///     Flight Recorder events
+///   Flight Recorder events
 @NullMarked
 module concord.telemetry {
     requires concord.core; // the observer SPI

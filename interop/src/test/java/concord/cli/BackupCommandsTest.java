@@ -84,7 +84,10 @@ class BackupCommandsTest {
             concord.run("backup", "restore", "other", "--force").failed();
             String kept = concord.member().backups().create().name();
             Files.writeString(directory.resolve("kept").resolve(kept), "damaged");
-            assertTrue(concord.run("backup", "verify", kept).failed().contains("not a backup"));
+            assertTrue(
+                    concord.run("backup", "verify", kept)
+                            .failed()
+                            .contains("not a Concord backup"));
             concord.run("backup", "restore", kept, "--force").failed();
             concord.run("backup", "verify", "absent").refused();
             concord.run("backup", "restore", "absent", "--force").refused();

@@ -13,36 +13,36 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A server, and the commands of `concord` that ask it, run in this process.
+/// Runs a server and `concord` commands in this process.
 final class Commands implements AutoCloseable {
 
-    /// How a command ended.
+    /// The result of a command.
     ///
-    /// @param code its exit code
-    /// @param out what it printed
-    /// @param err what it complained of
+    /// @param code the exit code
+    /// @param out standard output
+    /// @param err standard error
     record Ended(int code, String out, String err) {
 
-        /// It did what it was asked for.
+        /// Asserts success.
         ///
-        /// @return what it printed, without the last line's end
+        /// @return standard output, without the final line terminator
         String ok() {
             assertEquals(ExitCode.OK, code, err);
             assertEquals("", err);
             return out.stripTrailing();
         }
 
-        /// It was tried, and failed.
+        /// Asserts a failure.
         ///
-        /// @return what it complained of
+        /// @return standard error
         String failed() {
             assertEquals(ExitCode.FAILED, code, () -> out + err);
             return err.stripTrailing();
         }
 
-        /// It was refused.
+        /// Asserts a usage error.
         ///
-        /// @return what it complained of
+        /// @return standard error
         String refused() {
             assertEquals(ExitCode.USAGE, code, () -> out + err);
             assertEquals("", out);
@@ -73,19 +73,19 @@ final class Commands implements AutoCloseable {
         return served.address();
     }
 
-    /// The same with a variable of the environment.
+    /// Sets an environment variable.
     Commands with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
-    /// What the next commands read from standard input.
+    /// Sets standard input for the following commands.
     Commands typing(byte[] bytes) {
         in = bytes.clone();
         return this;
     }
 
-    /// The next commands print on a screen.
+    /// Makes the following commands write to a terminal.
     Commands onScreen() {
         screen = true;
         return this;

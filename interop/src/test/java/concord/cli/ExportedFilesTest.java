@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What an export replaces, and what it leaves as it is.
+/// Tests which files an export replaces.
 @Timeout(60)
 class ExportedFilesTest {
 

@@ -75,7 +75,7 @@ class GroupCommandsTest {
             concord.run("cluster", "remove", "n1").refused();
             concord.run("cluster", "transfer", "n9").failed();
             assertEquals(
-                    "concord: say what to do, for instance 'concord cluster status'; see 'concord"
+                    "concord: missing command, such as 'concord cluster status'; see 'concord"
                             + " cluster --help'",
                     concord.run("cluster").refused());
         }
@@ -119,7 +119,7 @@ class GroupCommandsTest {
         }
     }
 
-    /// What is left of a time to live may have become a second less.
+    /// Masks the remaining TTL, which may have dropped by a second.
     private static String withoutTime(String json) {
         return json.replaceAll("\"ttl\":\\d+", "\"ttl\":…");
     }
@@ -286,7 +286,7 @@ class GroupCommandsTest {
                 var busy = concord.run("lock", "--wait", "0", "job", "touch", "started");
                 assertEquals(75, busy.code(), busy.err());
                 assertEquals(
-                        "concord: the lock 'job' is not free: it is held for 'ann'",
+                        "concord: cannot acquire the lock 'job': it is held for 'ann'",
                         busy.err().strip());
                 assertFalse(Files.exists(directory.resolve("started")));
             }

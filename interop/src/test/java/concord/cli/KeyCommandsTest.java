@@ -71,7 +71,7 @@ class KeyCommandsTest {
     void what_looks_like_json_and_is_not_is_refused_and_can_be_put_as_a_text(String argument) {
         String refused = concord.run("put", "k", argument).refused();
         assertTrue(refused.startsWith("concord: value is not a JSON value: "), refused);
-        assertTrue(refused.contains("give --text"), refused);
+        assertTrue(refused.contains("use --text"), refused);
         assertTrue(concord.member().store().get("k").isEmpty());
 
         concord.run("put", "k", argument, "--text").ok();

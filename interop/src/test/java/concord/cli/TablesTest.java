@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Entries that go to a spreadsheet and come back.
+/// CSV export and import round trips.
 class TablesTest {
 
     @TempDir Path directory;

@@ -76,7 +76,7 @@ class CutListsTest {
         ways.close();
     }
 
-    /// The order of `n` is another than that of keys.
+    /// `n` sorts differently from the keys.
     private static Operation put(int i) {
         return Put.of(
                 "k/%04d".formatted(i),
@@ -87,7 +87,7 @@ class CutListsTest {
         return entry.key() + " at " + entry.modRevision();
     }
 
-    /// Writes before, at and behind every place that a list may have come to.
+    /// Writes before, at and after every position that a list may have reached.
     private void write(int round) {
         Store local = concord.store();
         local.bulk(

@@ -40,7 +40,7 @@ class CutsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /// The connection itself notices after 15 seconds that nobody speaks.
+    /// Shorter than the 15 seconds after which keepalive detects a silent peer.
     private static final Duration BEFORE_SIGNS_OF_LIFE = Duration.ofSeconds(10);
 
     private TwoWays ways;
@@ -59,8 +59,8 @@ class CutsTest {
         ways.close();
     }
 
-    /// Cuts both ways now and then until it is over: a little later each time, so that something
-    /// gets through on a busy machine as well.
+    /// Cuts both connections repeatedly, at growing intervals so that a busy machine still makes
+    /// progress.
     private CompletableFuture<Void> cutting(Duration pause, AtomicBoolean over) {
         return CompletableFuture.runAsync(() -> {
             for (int later = 0; !over.get(); later++) {
@@ -191,7 +191,7 @@ class CutsTest {
         }
     }
 
-    /// It has missed nothing, so it need not ask for what is forgotten.
+    /// The watch has missed nothing, so it does not need the compacted revisions.
     @Test
     void a_quiet_watch_outlives_the_history_that_it_has_passed() throws Exception {
         Concord member = Concord.inMemory();
@@ -211,7 +211,7 @@ class CutsTest {
         }
     }
 
-    /// However short it waits each time.
+    /// Even if each poll is short.
     @Test
     void a_watch_leaves_a_server_that_never_speaks() {
         try (Watcher watcher = quick().watch(Watch.key("key"))) {
@@ -237,7 +237,7 @@ class CutsTest {
         }
     }
 
-    /// Watches that wait so long for a server, over a connection that is there.
+    /// Returns a connected store with a short timeout.
     private Store quick() {
         assertTrue(client.status().ready());
         return client.store().timeout(Duration.ofSeconds(3));

@@ -58,7 +58,7 @@ class FailoverTest {
             }
             String leader = cluster.awaitLeader().status().node();
             Served first = Objects.requireNonNull(servers.remove(leader));
-            // The leader's first, so that it is in use when it goes.
+            // List the leader first, so that it is in use when it stops.
             List<String> addresses = new ArrayList<>(List.of(first.address()));
             servers.values().forEach(server -> addresses.add(server.address()));
             try (Client client =
@@ -117,7 +117,7 @@ class FailoverTest {
         }
     }
 
-    /// Whatever the others have applied by then: they make sure that they have the revision.
+    /// The other members may lag, and must catch up to the revision.
     @Test
     void a_list_goes_on_at_another_member() throws Exception {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {

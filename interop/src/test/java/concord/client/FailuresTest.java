@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
-/// What servers refuse, and what becomes of calls that no server answers.
+/// Server errors and unreachable servers.
 @Timeout(60)
 class FailuresTest {
 
@@ -75,7 +75,7 @@ class FailuresTest {
         return failure;
     }
 
-    /// Every code that a server may report is the exception of the store in this process.
+    /// Every error code maps to the exception that an embedded store throws.
     @Test
     void each_code_has_its_exception() {
         Map<ErrorCode, Class<?>> classes =
@@ -190,8 +190,7 @@ class FailuresTest {
         }
     }
 
-    /// It is not asked before there is a connection, so it cannot have seen what may be asked only
-    /// once.
+    /// Nothing is sent before a connection is ready, so even a non-idempotent call can fail over.
     @Test
     void a_server_that_never_connects_gives_way_to_the_next() throws Exception {
         Server other =
@@ -204,7 +203,7 @@ class FailuresTest {
                                 answer.onCompleted();
                             }
                         });
-        // The system accepts connections to it, and nobody says a word on them.
+        // The kernel accepts connections, but nothing responds.
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Client client =
                         Client.builder(

@@ -30,7 +30,7 @@ class OldLibrariesTest {
 
     private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
 
-    /// What the client needs besides: none of it has protobuf or gRPC.
+    /// The client's other dependencies, none of which contains protobuf or gRPC.
     private static final Pattern OTHERS =
             Pattern.compile("concord[.-](core|tls)|jackson|re2j|test-classes|t-test");
 

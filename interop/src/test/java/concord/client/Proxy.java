@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A way to a server that can be cut.
+/// A TCP proxy that can cut connections.
 final class Proxy implements AutoCloseable {
 
     private final ServerSocket listener;
@@ -39,17 +39,17 @@ final class Proxy implements AutoCloseable {
         open.clear();
     }
 
-    /// How many bytes the server has said.
+    /// Returns the number of bytes that the server has sent.
     long answeredBytes() {
         return answered.get();
     }
 
-    /// Lets what the server says get lost.
+    /// Drops the server's responses.
     void drop(boolean answers) {
         dropping = answers;
     }
 
-    /// Lets nobody connect any more.
+    /// Refuses new connections.
     void refuse(boolean connections) {
         refusing = connections;
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Tokens and roles by a client.
+/// Tokens and roles through the client.
 class RemoteAccessTest {
 
     private static final Settings WITH_TOKENS =

@@ -7,7 +7,7 @@ import concord.web.Served;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/// The store of a client does all that every store does.
+/// Runs the store contract against the client.
 class RemoteStoreTest extends ManyCallersContract {
 
     private Concord concord;

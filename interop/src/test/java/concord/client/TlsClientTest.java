@@ -92,7 +92,7 @@ class TlsClientTest {
         }
     }
 
-    /// Writes what a server and a client need whom an authority has signed.
+    /// Writes server and client certificates signed by a CA.
     private void write(Authority authority) throws IOException {
         KeyedCertificate server = certificate(authority, "server", true);
         KeyedCertificate own = certificate(authority, "client", false);
@@ -111,7 +111,7 @@ class TlsClientTest {
                 .connect();
     }
 
-    /// Nobody trusts anything of before, so who gets in has the new files.
+    /// The old certificates become untrusted, so a successful call proves the reload.
     @Test
     void connections_that_are_made_later_see_new_files() throws Exception {
         write(new Authority("Before", yesterday, tomorrow));

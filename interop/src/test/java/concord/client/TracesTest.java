@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Servers are told which trace a call of a client is part of.
+/// The client propagates trace context.
 @Timeout(60)
 class TracesTest {
 
@@ -33,7 +33,7 @@ class TracesTest {
 
     private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
-    /// As libraries for traces have it: what a thread does now.
+    /// A thread-local context, as in tracing libraries.
     private final ThreadLocal<String> current = ThreadLocal.withInitial(() -> "");
 
     private final Observer observer =

@@ -5,16 +5,16 @@ import concord.web.Served;
 import java.io.IOException;
 import java.time.Duration;
 
-/// A client with two ways to one server, each of which can be cut.
+/// A client that reaches one server through two proxies.
 record TwoWays(Concord concord, Served server, Proxy one, Proxy other, Client client)
         implements AutoCloseable {
 
-    /// Ways to a store, which is closed with them.
+    /// Serves a store through two proxies, and takes ownership of it.
     static TwoWays to(Concord concord) throws IOException {
         return to(concord, Served.over(concord));
     }
 
-    /// Ways to a store by its server, which are closed with them.
+    /// Proxies a server, and takes ownership of it and its store.
     static TwoWays to(Concord concord, Served server) throws IOException {
         Proxy one = new Proxy(server.address());
         Proxy other = new Proxy(server.address());
@@ -25,7 +25,7 @@ record TwoWays(Concord concord, Served server, Proxy one, Proxy other, Client cl
         return new TwoWays(concord, server, one, other, client);
     }
 
-    /// Cuts what is connected on both.
+    /// Cuts the connections of both proxies.
     void cut() {
         one.cut();
         other.cut();

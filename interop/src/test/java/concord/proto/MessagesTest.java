@@ -49,8 +49,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Whatever one side says the other one understands: values become messages and the same values
-/// again.
+/// Values survive a round trip through their protobuf messages.
 class MessagesTest {
 
     private static final int ROUNDS = 2_000;

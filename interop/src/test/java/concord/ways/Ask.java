@@ -3,7 +3,7 @@ package concord.ways;
 import java.util.List;
 import java.util.Optional;
 
-/// Something that can be asked of a store on every way in.
+/// An operation that every interface supports.
 sealed interface Ask {
 
     /// Puts a JSON value.

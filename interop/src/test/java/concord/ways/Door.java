@@ -3,8 +3,7 @@ package concord.ways;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// A way in, for somebody with a token. What he tries says `ok`, or the code that it is refused
-/// with.
+/// An interface used with a token. Each operation returns `ok` or the error code.
 interface Door extends AutoCloseable {
 
     String get(String key) throws Exception;

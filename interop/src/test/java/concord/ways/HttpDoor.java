@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A server by HTTP, with a token.
+/// Calls a server over HTTP with a token.
 final class HttpDoor implements Door {
 
     private static final Pattern CODE = Pattern.compile("\"code\":\"([A-Z_]+)\"");

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A server by HTTP.
+/// Calls a server over HTTP.
 final class HttpWay implements Way {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,7 +28,7 @@ final class HttpWay implements Way {
         base = address + "/api/v1";
     }
 
-    /// An answer that was not refused, or why it was.
+    /// A response's data or error code.
     private record Got(Optional<String> error, JsonNode data) {}
 
     private Got send(String method, String path, Optional<JsonNode> body) throws Exception {

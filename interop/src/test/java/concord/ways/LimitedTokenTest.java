@@ -37,8 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A token that is limited to a prefix, on every way in: by the member itself, HTTP, gRPC and the
-/// Java client.
+/// A prefix-limited token on every interface: embedded, HTTP, gRPC and the Java client.
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LimitedTokenTest {
 
@@ -60,7 +59,7 @@ class LimitedTokenTest {
         return inside.tokens().create("limited", List.of("of-a"));
     }
 
-    /// Every way into a member.
+    /// Returns every interface of a member.
     private static Map<String, Door> doors(Concord member, Served served, String secret) {
         Client client = Client.builder(served.address()).token(secret).connect();
         Map<String, Door> doors = new LinkedHashMap<>();
@@ -103,7 +102,7 @@ class LimitedTokenTest {
         return answers;
     }
 
-    /// What touches a part of what it may, and more.
+    /// Runs operations that span allowed and forbidden keys.
     private static List<String> across(Door door) throws Exception {
         List<String> answers = new ArrayList<>();
         answers.add(door.bulk(List.of("a/1", "b/1")));
@@ -123,7 +122,7 @@ class LimitedTokenTest {
         try (TestCluster cluster =
                         TestCluster.of(3)
                                 .set(Settings.AUTH_ENABLED.name(), "true")
-                                // nobody is elected because the machine is busy
+                                // avoids spurious elections on a busy machine
                                 .electionTimeout(Duration.ofSeconds(3))
                                 .start(directory);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -162,7 +161,7 @@ class LimitedTokenTest {
                         watch.getValue().get(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS),
                         watch.getKey());
             }
-            // After ten such calls an address is told to wait: that is a refusal as well.
+            // After ten such calls the address is rate-limited, which also counts as a rejection.
             for (var door : doors.entrySet()) {
                 List<String> answers = answers(door.getValue(), "a/");
                 answers.add(door.getValue().watch("a/").call());
@@ -176,9 +175,9 @@ class LimitedTokenTest {
         }
     }
 
-    /// Asks until it is refused.
+    /// Calls until the token is rejected.
     ///
-    /// @return after how many milliseconds that was
+    /// @return the elapsed milliseconds
     private static long refused(Door door, long since) throws Exception {
         long end = since + Await.PATIENCE.toNanos();
         while (true) {

@@ -25,11 +25,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Metrics, traces and the audit trail call an operation alike, whichever way it came in.
+/// Metrics, traces and the audit trail name an operation the same on every interface.
 @Timeout(60)
 class NamedAlikeTest {
 
-    /// Writes down what was asked and how it ended.
+    /// Records each operation and its outcome.
     private static final class Names implements Observer, OperationObserver {
 
         private final List<String> seen = new CopyOnWriteArrayList<>();

@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// The same operations on three stores, of which one is in this process, one is asked by HTTP and
-/// one by gRPC: each has the same result, and in the end they have the same entries.
+/// Runs the same operations on an embedded store, one over HTTP and one over gRPC. Results and
+/// final entries must be equal.
 class WaysInTest {
 
     private static final int ROUNDS = 10;
@@ -53,8 +53,8 @@ class WaysInTest {
                     "{\"where\":{\"field\":\"n\",\"op\":\"=\",\"value\":1}}",
                     "{\"nothing\":1}");
 
-    /// An index is built by the write that comes next, or by a tick of the clock before it: with
-    /// this write it is built everywhere, and all explain alike.
+    /// An index is built by the next write or clock tick. This write builds it everywhere, so that
+    /// query plans agree.
     private static final Ask BUILD =
             new Ask.Put("c", "{}", Optional.empty(), new Ask.When.Always());
 
@@ -130,7 +130,7 @@ class WaysInTest {
                 : Optional.empty();
     }
 
-    /// Long ones, none, or such as are not allowed: time is not what is compared here.
+    /// Returns a long, absent or invalid TTL, so that results do not depend on timing.
     private long ttl() {
         return random.nextInt(8) == 0 ? random.nextInt(-1, 1) : random.nextInt(1_000, 2_000);
     }

@@ -168,7 +168,7 @@ class AuthCallsTest {
         CallServer.refused(Status.Code.INVALID_ARGUMENT, "INVALID_REQUEST", message, call);
     }
 
-    /// Each method for each of the roles that are built in, for a limited one and for nobody.
+    /// Tries each method with each built-in role, a limited role and no token.
     @Test
     void only_admins_may() {
         put(role("limited-admin", "a/", Permission.PERMISSION_ADMIN));

@@ -30,9 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 class CallErrorsTest {
 
-    /// A failure and what becomes of it.
+    /// An exception and its expected status.
     ///
-    /// @param message what the description has to have in it
+    /// @param message text that the description must contain
     record Row(RuntimeException failure, Status.Code status, String code, String message) {}
 
     static List<Row> rows() {

@@ -83,7 +83,7 @@ final class CallServer implements AutoCloseable {
         return channel;
     }
 
-    /// The channel of a client that shows a token.
+    /// Returns a channel that sends a token.
     Channel client(String token) {
         Metadata metadata = new Metadata();
         metadata.put(

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// A client that sends frames of HTTP/2 one by one, as no library would.
+/// A raw HTTP/2 client that can send frames no library would.
 final class FrameClient implements AutoCloseable {
 
     static final int DATA = 0;
@@ -26,7 +26,7 @@ final class FrameClient implements AutoCloseable {
 
     private static final int END_HEADERS = 4;
 
-    /// How a header block says that nothing is remembered from now on.
+    /// The HPACK dynamic table size update to zero.
     private static final int EMPTY_TABLE = 0x20;
 
     private static final Map<Integer, String> NAMES = Map.of(8, ":status", 31, "content-type");
@@ -230,8 +230,7 @@ final class FrameClient implements AutoCloseable {
         return fields(frame.payload);
     }
 
-    /// What a client has that remembers no headers: literals, with names of the static table or
-    /// spelled, and `:status: 200`.
+    /// Decodes headers without a dynamic table: literals and `:status: 200`.
     private static Map<String, String> fields(byte[] block) {
         Map<String, String> fields = new LinkedHashMap<>();
         ByteBuffer left = ByteBuffer.wrap(block);
@@ -256,7 +255,7 @@ final class FrameClient implements AutoCloseable {
         return new String(text, StandardCharsets.US_ASCII);
     }
 
-    /// A number that begins with the last bits of a byte.
+    /// Reads an HPACK integer with an N-bit prefix.
     private static int number(int first, int most, ByteBuffer block) {
         int number = first & most;
         if (number == most) {

@@ -43,9 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Messages and frames that are nearly right, or not at all: whatever comes, a call ends with a
-/// status that is no bug of the server's, or the connection ends; nothing is left of it, and others
-/// are served.
+/// Fuzzes messages and frames. Each call must end without an internal error or its connection must
+/// close, nothing may leak, and other clients must be served.
 @Timeout(120)
 class GrpcFuzzTest {
 
@@ -109,7 +108,7 @@ class GrpcFuzzTest {
         return "/" + method.getService().getFullName() + "/" + method.getName();
     }
 
-    /// Every method, with messages of its type that mean little, and bytes that are none.
+    /// Sends random and malformed messages to every method.
     @Test
     void messages_of_all_kinds() throws IOException {
         int made = 0;
@@ -152,12 +151,12 @@ class GrpcFuzzTest {
             } catch (SocketTimeoutException e) {
                 throw new AssertionError(about + " hangs", e);
             } catch (EOFException | SocketException e) {
-                // The server has had enough of it.
+                // The server closed the connection.
             }
         }
     }
 
-    /// What a few calls are, after the preface.
+    /// Returns the frames of a few calls, without the preface.
     private byte[] frames() {
         var all = new ByteArrayOutputStream();
         for (int i = 0; i < 4; i++) {
@@ -209,7 +208,7 @@ class GrpcFuzzTest {
             client.finish();
             client.readToTheEnd();
         } catch (EOFException | SocketException e) {
-            // The server has had enough of it.
+            // The server closed the connection.
         }
     }
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The headers of a client that lets every field be remembered (HPACK, RFC 7541), and says it by
-/// its index while it is.
+/// An HPACK encoder (RFC 7541) that adds every field to the dynamic table and refers to it by
+/// index.
 final class IndexedHeaders {
 
     private static final int STATIC = 61;
@@ -15,7 +15,7 @@ final class IndexedHeaders {
     private static final Map<String, Integer> NAMES =
             Map.of(":authority", 1, ":method", 2, ":path", 4, ":scheme", 6, "if-match", 39);
 
-    /// Whose Huffman codes are the numbers from 0 on, in five bits.
+    /// The characters with five-bit Huffman codes, in code order.
     private static final String SHORT = "012aceiost";
 
     private record Field(String name, String value) {
@@ -29,7 +29,7 @@ final class IndexedHeaders {
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
     private int maxBytes = 4096;
 
-    /// Changes how much is remembered, at the beginning of a block.
+    /// Writes a table size update at the start of a block.
     void resize(int bytes) {
         maxBytes = bytes;
         shrink(bytes);
@@ -95,7 +95,7 @@ final class IndexedHeaders {
         block.write(left);
     }
 
-    /// What has been said since the last one.
+    /// Returns the fields encoded since the previous block.
     byte[] block() {
         byte[] bytes = block.toByteArray();
         block.reset();

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Clients that let every header be remembered, whatever its size, and say it by its index from
-/// then on. The one of Python does.
+/// Clients that index every header regardless of size, as Python's does.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class IndexedHeadersTest {
 
@@ -97,7 +96,7 @@ class IndexedHeadersTest {
         return json + "}}";
     }
 
-    /// Of names and values that come again and again, of all sizes.
+    /// Uses recurring names and values of all sizes.
     @Test
     void are_what_they_were_however_much_is_remembered() throws IOException {
         long seed = Long.getLong("seed", System.nanoTime());
@@ -139,7 +138,7 @@ class IndexedHeadersTest {
         assertEquals(expected(small), seen(Integer.MAX_VALUE, small));
     }
 
-    /// As nginx is one when it speaks HTTP/2 to what is behind it.
+    /// nginx behaves like this towards HTTP/2 upstreams.
     @Test
     void a_client_that_remembers_nothing_understands_each_answer() throws IOException {
         byte[] noTable = {0, 1, 0, 0, 0, 0};

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Streams of HTTP/2 whose client begins a message and does not end it: the room that they take is
-/// not theirs for ever.
+/// An HTTP/2 stream with an unfinished message times out and releases its memory.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LateMessagesTest {
 

@@ -139,7 +139,7 @@ class LeaseAndClusterCallsTest {
 
     @Test
     void members_are_changed_on_any_member() throws Exception {
-        // Nobody is elected between a call and its answer because the machine is busy.
+        // Avoids spurious elections on a busy machine.
         Duration calm = Duration.ofSeconds(3);
         try (TestCluster three = TestCluster.of(3).electionTimeout(calm).start(directory)) {
             String leader = three.awaitLeader().status().node();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What no library sends: each ends with the right status, and harms no other call.
+/// Malformed calls end with the right status and do not affect other calls.
 @Timeout(60)
 class MalformedCallsTest {
 
@@ -53,7 +53,7 @@ class MalformedCallsTest {
         goesOn();
     }
 
-    /// The connection is as it was.
+    /// Asserts that the connection still works.
     private void goesOn() throws IOException {
         stream += 2;
         client.call(stream, STATUS);

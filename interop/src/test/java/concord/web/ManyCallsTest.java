@@ -12,16 +12,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// A crowd on one connection.
+/// Many concurrent calls on one connection.
 @Timeout(60)
 class ManyCallsTest {
 
     private static final int CALLS = 10_000;
     private static final int UNDER_WAY = 2_000;
 
-    /// What their messages take of the connection's window is given back, whole: a client of
-    /// grpc-java ends the connection when it is told of 0 bytes, and stands still when it is told
-    /// of too few.
+    /// The connection window must be refilled exactly: grpc-java closes the connection on an
+    /// increment of 0, and stalls on too little.
     @Test
     void share_the_window_of_their_connection() throws Exception {
         try (CallServer server = new CallServer()) {
@@ -60,7 +59,7 @@ class ManyCallsTest {
         }
     }
 
-    /// At once, because what is saved up for later is shared by all streams.
+    /// Updates cannot be deferred, because all streams share the window.
     @Test
     void have_their_part_of_the_window_given_back_at_once() throws Exception {
         try (CallServer server = new CallServer();

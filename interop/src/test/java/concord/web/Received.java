@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What a client has received on a stream, and how it ended.
+/// The messages and final status that a client received on a stream.
 final class Received<Q, R> implements ClientResponseObserver<Q, R> {
 
     private final boolean reading;
@@ -21,12 +21,12 @@ final class Received<Q, R> implements ClientResponseObserver<Q, R> {
         this.reading = reading;
     }
 
-    /// Of a client that reads what comes.
+    /// Reads all messages automatically.
     static <Q, R> Received<Q, R> all() {
         return new Received<>(true);
     }
 
-    /// Of a client that reads only what it asks for.
+    /// Reads messages only on request.
     static <Q, R> Received<Q, R> asked() {
         return new Received<>(false);
     }

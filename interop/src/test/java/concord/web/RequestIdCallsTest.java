@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Every answer of gRPC names its call, and so does what the log says of it.
+/// Every gRPC response and its log lines carry the request id.
 @Timeout(60)
 class RequestIdCallsTest {
 

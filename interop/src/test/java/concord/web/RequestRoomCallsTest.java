@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What all requests together may hold, `limits.requests-max-bytes`, by gRPC.
+/// `limits.requests-max-bytes` over gRPC.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RequestRoomCallsTest {
 

@@ -30,7 +30,7 @@ public final class Served implements AutoCloseable {
                         member));
     }
 
-    /// A server whose watches tell how far they are after this time without a change.
+    /// A server with a custom watch progress interval.
     public static Served over(Concord member, Duration quiet) {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         return new Served(

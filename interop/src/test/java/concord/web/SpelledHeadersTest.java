@@ -38,7 +38,7 @@ class SpelledHeadersTest {
         server.close();
     }
 
-    /// Headers with a name spelled out; `kind` says whether both are remembered.
+    /// Writes a field with a literal name; `kind` selects indexing.
     private static void spelled(ByteArrayOutputStream to, int kind, String name, String value) {
         to.write(kind);
         for (String text : List.of(name, value)) {

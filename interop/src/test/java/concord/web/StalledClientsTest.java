@@ -21,8 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Clients that ask for much, allow the server to send all of it, and read nothing: what the server
-/// has to tell them waits, and nobody waits with it.
+/// Clients that request a lot, open their windows and read nothing must not block anything else.
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StalledClientsTest {
 
@@ -33,7 +32,7 @@ class StalledClientsTest {
     private static final int ALL = Integer.MAX_VALUE;
     private static final int WINDOW = 65_535;
 
-    /// How often nothing has moved when it is taken for stalled.
+    /// The number of polls without progress that counts as a stall.
     private static final int STILL = 100;
 
     private static final RangeResponse MUCH =

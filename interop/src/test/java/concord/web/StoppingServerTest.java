@@ -30,8 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Clients of a server that stops have an answer to each request that it may have carried out, and
-/// are told which ones it has not looked at, for them to repeat.
+/// A stopping server responds to every request it may have executed, and identifies the unprocessed
+/// ones so that clients can retry them.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StoppingServerTest {
 
@@ -39,7 +39,7 @@ class StoppingServerTest {
     private static final int NO_ERROR = 0;
     private static final int PROTOCOL_ERROR = 1;
 
-    /// Lets puts be written, and not be answered.
+    /// Lets puts commit, but holds back their responses.
     private static final class Holding implements Observer, OperationObserver {
 
         private final CountDownLatch written = new CountDownLatch(1);
@@ -184,7 +184,7 @@ class StoppingServerTest {
         }
     }
 
-    /// With the library's own idea of what may be repeated.
+    /// Uses the library's own retry rules.
     @Test
     void lets_no_client_repeat_a_write_that_was_carried_out() throws Exception {
         ManagedChannel channel = CallServer.builder(endpoint.address()).usePlaintext().build();

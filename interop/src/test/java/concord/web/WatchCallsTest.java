@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Changes over gRPC: in order, from where they were cut off, and at no cost for who does not read.
+/// Watches over gRPC: ordering, resumption and slow readers.
 @Timeout(120)
 class WatchCallsTest {
 
@@ -123,7 +123,7 @@ class WatchCallsTest {
         assertEquals(0, received.waiting());
     }
 
-    /// By messages like the first one.
+    /// Progress messages have the same form as the first message.
     @Test
     void a_watch_that_hears_of_nothing_tells_how_far_it_is() throws Exception {
         try (Served served = Served.over(server.concord(), Duration.ofMillis(20))) {
@@ -244,8 +244,8 @@ class WatchCallsTest {
         Await.until("the watch is gone", () -> server.watchers() == 0);
     }
 
-    /// What is written while a client does not read, 30 MB here, is in the history once, and
-    /// nowhere else: neither at the server nor beyond its window at the client.
+    /// The 30 MB written while the client is not reading stay only in the history. The server
+    /// buffers nothing, and the client no more than its window.
     @Test
     void a_slow_reader_is_waited_for_and_misses_nothing() throws Exception {
         Received<WatchRequest, WatchResponse> received = Received.asked();

@@ -18,11 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The cache makes the start faster; without one that fits, everything else stays as it is.
+/// The AOT cache speeds up startup, and a missing or mismatched cache changes nothing else.
 class AotCacheIT {
 
-    /// A copy, so that its cache may be broken. That it works at all where it was copied to is
-    /// something, too.
+    /// A copy whose cache can be corrupted. This also shows that the image is relocatable.
     @TempDir static Path copy;
 
     @TempDir Path directory;

@@ -86,7 +86,7 @@ class AuditIT {
         changeTheFirstKey();
         Server.End broken = audit("verify");
         assertEquals(1, broken.code(), broken::toString);
-        assertTrue(broken.err().contains("its hash is not that of its bytes"), broken::err);
+        assertTrue(broken.err().contains("its hash does not match its content"), broken::err);
     }
 
     private void changeTheFirstKey() throws IOException {

@@ -16,14 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/// Callers who write one new key after the other, over HTTP, gRPC and `concord.client`, and
-/// remember which were acknowledged. After a call that failed, one over HTTP or gRPC goes on with
-/// the next member, as `concord.client` does by itself.
+/// Writes new keys over HTTP, gRPC and `concord.client`, and records the acknowledged ones. After a
+/// failure, HTTP and gRPC callers move to the next member, as `concord.client` does itself.
 final class Callers implements AutoCloseable {
 
     private static final int OF_EACH_KIND = 4;
 
-    /// Not so short that the log stays without snapshots.
+    /// Large enough to trigger snapshots.
     private static final String JSON = '"' + "x".repeat(200) + '"';
 
     /// Writes a key, or throws.
@@ -34,7 +33,7 @@ final class Callers implements AutoCloseable {
 
     private final List<Runnable> connections = new ArrayList<>();
 
-    /// One way to call the members, and what became of the calls.
+    /// One interface to the members, with the results of its calls.
     private record Kind(
             String name, List<Way> members, Queue<String> written, Queue<String> failed) {
 
@@ -132,7 +131,7 @@ final class Callers implements AutoCloseable {
         return kinds.stream().flatMap(kind -> kind.written.stream()).toList();
     }
 
-    /// Of each kind how many calls there were and how many failed, and why some did.
+    /// Summarizes calls, failures and sample causes per interface.
     @Override
     public String toString() {
         return kinds + " " + kinds.stream().flatMap(kind -> kind.failed.stream()).limit(9).toList();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three processes are one store.
 class ClusterIT {
 
-    /// So that nobody is elected while members are changed because the machine is busy.
+    /// Avoids spurious elections during membership changes on a busy machine.
     private static final String CALM = "--raft-election-timeout=3s";
 
     @TempDir Path directory;

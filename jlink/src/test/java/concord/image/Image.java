@@ -20,7 +20,7 @@ final class Image {
     /// Its AOT cache.
     static final Path CACHE = PATH.resolve("lib/concord.aot");
 
-    /// How long anything of it may take, on a busy machine.
+    /// A timeout generous enough for a busy machine.
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private Image() {}

@@ -23,7 +23,7 @@ class LinkedModulesIT {
     private static final Path GOLDEN =
             Image.ROOT.resolve("jlink/src/test/golden/image-modules.txt");
 
-    /// What an image of ours never has: the other ways to build a server.
+    /// Other server frameworks, which the image must never contain.
     private static final List<String> FOREIGN =
             List.of("jakarta", "javax.inject", "javax.annotation", "osgi", "kotlin");
 

@@ -42,7 +42,7 @@ class RootTokenIT {
         }
     }
 
-    /// The token is made behind the first answers, when the member leads.
+    /// The token is created once the member leads, which may be after its first responses.
     private static void awaitAccepted(Server server, String token) throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (status(server, token) != 200) {

@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// A terminal of a hundred columns and thirty lines with a shell in it, by tmux: what is typed
-/// there and what it shows.
+/// A shell in a 100×30 tmux terminal.
 final class Screen implements AutoCloseable {
 
-    /// What the shell says when a command has ended: its exit code.
+    /// Matches the exit code that the shell prints after a command.
     private static final Pattern ENDED = Pattern.compile("(?m)^ended (\\d+)$");
 
     private final Path socket;
@@ -151,13 +150,12 @@ final class Screen implements AutoCloseable {
         }
     }
 
-    /// What the screen shows, without blanks at the ends of lines; a line that is longer than the
-    /// screen is wide is one.
+    /// Returns the screen's text, with trailing blanks removed and wrapped lines joined.
     String text() {
         return trimmed(done(tmux("capture-pane", "-p", "-J")));
     }
 
-    /// The same with colours and whatever else changes how it looks, as escape sequences.
+    /// Returns the screen's text with its escape sequences.
     String styled() {
         return trimmed(done(tmux("capture-pane", "-p", "-J", "-e")));
     }

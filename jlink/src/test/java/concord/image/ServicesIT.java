@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// What a module provides is found on the class path too, where nobody reads its descriptor.
+/// Service providers are also found on the class path, where module descriptors are ignored.
 class ServicesIT {
 
     private static final String FOLDER = "META-INF/services/";

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A server with little memory says what does not fit, instead of dying of it.
+/// A server with a small heap rejects data that does not fit instead of crashing.
 @Tag("long")
 class SmallHeapIT {
 

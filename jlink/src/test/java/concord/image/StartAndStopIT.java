@@ -44,6 +44,7 @@ class StartAndStopIT {
                     Concord VERSION, member n1 of cluster concord
                       data     %s/data
                       listens  http://127.0.0.1:PORT
+                      console  http://127.0.0.1:PORT/console
                       stop     Ctrl+C, or SIGTERM to process %d
                     """
                             .formatted(directory.toAbsolutePath(), server.pid()),
@@ -53,7 +54,7 @@ class StartAndStopIT {
         }
     }
 
-    /// The JVM keeps an address, and gRPC keeps it once more, each by a property of its own.
+    /// The JVM and gRPC each cache DNS results, controlled by separate properties.
     @Test
     void the_address_of_another_member_is_forgotten_within_seconds() {
         try (Server server = Image.start(directory)) {

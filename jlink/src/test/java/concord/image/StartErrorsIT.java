@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a server says that cannot start: one clear message, after the log and without a stack
-/// trace.
+/// A failed start prints one clear message, after the log and without a stack trace.
 class StartErrorsIT {
 
     private static final int FAILED = 1;

@@ -24,7 +24,7 @@ class TerminalIT {
 
     private static final String BAR = " {2}\\[[#-]{30}\\] +\\d+ %";
 
-    /// So many that each way of moving them takes longer than a bar waits before it is drawn.
+    /// Enough entries for every transfer to outlast the progress bar's initial delay.
     private static final int MANY = 100_000;
 
     @TempDir static Path directory;

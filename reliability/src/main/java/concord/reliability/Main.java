@@ -46,7 +46,7 @@ public final class Main {
     private static boolean run(Path root, Plan plan) {
         IO.println("seed " + plan.seed() + ": " + plan);
         Report report = new Report();
-        try (World world = World.make(matter(root, plan))) {
+        try (World world = World.make(config(root, plan))) {
             if (open(world, plan, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
                     ShownIsDurable.check(world, report, new SplittableRandom(plan.seed()));
@@ -58,7 +58,7 @@ public final class Main {
         return report.isClean();
     }
 
-    private static World.Matter matter(Path root, Plan plan) {
+    private static World.Config config(Path root, Plan plan) {
         Path here = root.resolve("reliability");
         String broken =
                 switch (plan.sabotage()) {
@@ -66,7 +66,7 @@ public final class Main {
                     case WALL_CLOCK_EXPIRY -> "wall-clock-expiry";
                     case NONE, NO_FSYNC -> "none";
                 };
-        return new World.Matter(
+        return new World.Config(
                 plan.members(),
                 plan.image(),
                 here.resolve("target/agent/concord-reliability-agent.jar"),
@@ -87,7 +87,8 @@ public final class Main {
                 return false;
             }
             if (!machine.isUnderControl()) {
-                report.anomaly("faults.c does not intercept the clock or the syncs of " + machine.name());
+                report.anomaly(
+                        "faults.c does not intercept the clock or the syncs of " + machine.name());
                 return false;
             }
         }

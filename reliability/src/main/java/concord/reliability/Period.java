@@ -1,9 +1,9 @@
 package concord.reliability;
 
 import concord.reliability.check.Entry;
-import concord.reliability.check.Fates;
+import concord.reliability.check.IndeterminateWrites;
 import concord.reliability.check.Histories;
-import concord.reliability.check.Kept;
+import concord.reliability.check.LostWrites;
 import concord.reliability.check.Legacy;
 import concord.reliability.check.Lifetimes;
 import concord.reliability.check.Recorded;
@@ -13,7 +13,7 @@ import concord.reliability.check.Revisions;
 import concord.reliability.check.SecondOpinion;
 import concord.reliability.check.Stream;
 import concord.reliability.check.Streams;
-import concord.reliability.client.Crowd;
+import concord.reliability.client.Workload;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
 import concord.reliability.fault.Fault;
@@ -74,8 +74,8 @@ final class Period {
             report.anomaly("no member accepted a write before the period");
             return Optional.empty();
         }
-        Crowd crowd =
-                new Crowd(
+        Workload workload =
+                new Workload(
                         prefix,
                         from.get(),
                         world.machines(),
@@ -86,8 +86,8 @@ final class Period {
         inject(faults);
         awaitService();
         Waiting.pass(CALM);
-        crowd.stopAsking();
-        return check(crowd, from.get());
+        workload.stopAsking();
+        return check(workload, from.get());
     }
 
     private void inject(List<Fault> faults) {
@@ -175,24 +175,25 @@ final class Period {
                         .formatted((open - healed) / 1_000_000, took.toMillis()));
     }
 
-    private Optional<Legacy> check(Crowd crowd, long from) {
+    private Optional<Legacy> check(Workload workload, long from) {
         awaitDeaths();
         Optional<Long> upTo = marker("end");
         if (upTo.isEmpty()) {
             report.anomaly("no member accepted a write after the period");
         }
         long end = upTo.orElse(0L);
-        boolean heard = Waiting.until(() -> crowd.heard(end), PATIENCE);
+        boolean heard = Waiting.until(() -> workload.heard(end), PATIENCE);
         if (!heard) {
             report.anomaly("a watch did not reach revision " + end);
         }
-        List<Stream> streams = crowd.stopWatching();
+        List<Stream> streams = workload.stopWatching();
         List<Recorded> calls = recording.calls();
         Optional<Map<String, Entry>> last = readBack();
         int histories = 0;
         if (last.isPresent()) {
-            Kept.check(calls, last.get()).forEach(report::anomaly);
-            Histories.Found found = Histories.check(Fates.known(calls, streams), last.get());
+            LostWrites.check(calls, last.get()).forEach(report::anomaly);
+            Histories.Found found =
+                    Histories.check(IndeterminateWrites.known(calls, streams), last.get());
             found.faults().forEach(report::anomaly);
             histories = found.checked();
             List<Mortal> mortals = heard && end > 0 ? recording.mortals() : List.of();

@@ -73,7 +73,7 @@ class ReliabilityIT {
         all.addAll(List.of(arguments));
         End end = run(all.toArray(String[]::new));
         assertEquals(0, end.code(), end.said());
-        assertTrue(end.said().contains("read again what"), end.said());
+        assertTrue(end.said().contains("reread the keys of"), end.said());
     }
 
     @Test

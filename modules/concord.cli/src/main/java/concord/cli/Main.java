@@ -139,7 +139,7 @@ public final class Main {
 
     private int askForCommand(String group, String example) {
         terminal.complain(
-                "say what to do, for instance 'concord "
+                "missing command, such as 'concord "
                         + example
                         + "'; see 'concord "
                         + group
@@ -156,7 +156,7 @@ public final class Main {
     }
 
     private int askForCommand() {
-        terminal.complain("say what to do, for instance 'concord start'; see 'concord --help'");
+        terminal.complain("missing command, such as 'concord start'; see 'concord --help'");
         return ExitCode.USAGE;
     }
 

@@ -138,7 +138,7 @@ class AuditCommandsTest {
         Files.writeString(file, Files.readString(file).replace("\"a\"", "\"c\""));
         assertEquals(ExitCode.FAILED, audit("verify"));
         String name = file.getFileName().toString();
-        assertTrue(err().contains("broken at " + name + " line 3: its hash is not"), err());
+        assertTrue(err().contains("broken at " + name + " line 3: its hash does not match"), err());
         assertEquals(ExitCode.FAILED, audit("verify", "--output=json"));
         assertTrue(out().contains("\"line\":3"), out());
     }
@@ -180,7 +180,7 @@ class AuditCommandsTest {
         assertEquals(Files.readString(file()), out());
     }
 
-    /// Whoever archives a trail has to know that the copy is cut.
+    /// A truncated copy must not be archived unnoticed.
     @Test
     void output_that_cannot_be_written_is_a_failure() throws IOException {
         try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"))) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Every command without a server: its help, wrong arguments, and that nobody answers.
+/// Every command without a server: help, usage errors and the unreachable-server error.
 class CommandsTest {
 
     private static final Pattern COMMAND = Pattern.compile("  (\\S+)  +\\S.*");
@@ -44,7 +44,7 @@ class CommandsTest {
         return Arrays.stream(line.split(" ")).map(word -> word.replace('_', ' ')).toList();
     }
 
-    /// What the help of a command lists, and the help of those.
+    /// Lists the subcommands in a command's help, recursively.
     private static List<String> commandsOf(List<String> group) {
         List<String> arguments = new ArrayList<>(group);
         arguments.add("--help");

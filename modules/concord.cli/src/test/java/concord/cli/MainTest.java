@@ -94,8 +94,7 @@ class MainTest {
         assertEquals(ExitCode.USAGE, concord());
 
         assertEquals(
-                "concord: say what to do, for instance 'concord start'; see 'concord --help'\n",
-                err());
+                "concord: missing command, such as 'concord start'; see 'concord --help'\n", err());
     }
 
     @Test
@@ -205,7 +204,7 @@ class MainTest {
                   --lost is 'n2,'; it must be node ids, such as n2,n3
                 concord: invalid arguments, nothing was changed:
                   --output is 'xml'; it must be table or json
-                concord: say what to do, for instance 'concord cluster status'; see 'concord\
+                concord: missing command, such as 'concord cluster status'; see 'concord\
                  cluster --help'
                 """,
                 err());

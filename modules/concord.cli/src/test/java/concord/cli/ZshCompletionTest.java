@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the Tab key makes of a line in an interactive zsh.
+/// Tab completion in an interactive zsh.
 class ZshCompletionTest {
 
     /// Sets an inner zsh up, types, and shows the line that is there then.

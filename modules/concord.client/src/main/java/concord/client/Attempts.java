@@ -25,7 +25,7 @@ final class Attempts {
         this.timeout = budget.timeout();
     }
 
-    void add(StatusRuntimeException failure, Sent sent) {
+    void add(StatusRuntimeException failure, SendTracer sent) {
         count++;
         seen |= sent.mayHaveBeenSeen(failure.getStatus());
         last = failure;

@@ -55,7 +55,7 @@ final class Calls {
     }
 
     /// Opens a response stream and waits for its first message.
-    <Q, R> Incoming<R> open(
+    <Q, R> ResponseStream<R> open(
             MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
         return stream(method, request, repeat, budget, incoming -> incoming);
     }
@@ -73,7 +73,7 @@ final class Calls {
         if (channels.isClosed()) {
             throw closed();
         }
-        return Outgoing.send(channels.channel(channels.current()), method, upload, unknown);
+        return RequestStream.send(channels.channel(channels.current()), method, upload, unknown);
     }
 
     /// Produces the request messages of an upload.
@@ -81,7 +81,7 @@ final class Calls {
     interface Upload<Q> {
 
         /// Sends all messages to the sink.
-        void to(Outgoing.Sink<Q> sink) throws IOException;
+        void to(RequestStream.Sink<Q> sink) throws IOException;
     }
 
     private <Q, R, T> T stream(
@@ -89,12 +89,12 @@ final class Calls {
             Q request,
             Repeat repeat,
             Budget budget,
-            Function<Incoming<R>, T> then) {
+            Function<ResponseStream<R>, T> then) {
         return call(
                 repeat,
                 budget,
                 (channel, options, patience) -> {
-                    var incoming = Incoming.of(channel, method, options, request);
+                    var incoming = ResponseStream.of(channel, method, options, request);
                     incoming.awaitFirst(patience);
                     return then.apply(incoming);
                 });
@@ -111,7 +111,7 @@ final class Calls {
                 throw past.unanswered();
             }
             int number = channels.current();
-            Sent sent = new Sent();
+            SendTracer sent = new SendTracer();
             try {
                 if (!repeat.anywhere) {
                     awaitConnection(number, half(left));

@@ -73,7 +73,7 @@ public final class Client implements AutoCloseable {
     /// The client connects lazily, so the servers need not be running yet.
     ///
     /// @param endpoints comma-separated URLs, such as `http://h1:4000,https://h2:4000`; the default
-    ///     port is 4000
+    ///   port is 4000
     /// @throws ConcordException.InvalidRequest if an endpoint is malformed
     public static Client connect(String endpoints) {
         return builder(endpoints).connect();
@@ -191,7 +191,7 @@ public final class Client implements AutoCloseable {
         ///
         /// @throws ConcordException.InvalidRequest if TLS files are set but no endpoint uses TLS
         /// @throws ConcordException.OpenFailed if a TLS file is unusable, or an incompatible
-        ///     version of gRPC or protobuf comes first on the class path
+        ///   version of gRPC or protobuf comes first on the class path
         public Client connect() {
             boolean files = authority.isPresent() || certificate.isPresent();
             if (files && endpoints.stream().noneMatch(Endpoint::secure)) {
@@ -199,11 +199,11 @@ public final class Client implements AutoCloseable {
                         "TLS files are set, but no endpoint starts with https://; use an https://"
                                 + " endpoint, or omit the files");
             }
-            Libraries.check();
+            LibraryCheck.check();
             try {
                 return new Client(this);
             } catch (LinkageError e) {
-                throw Libraries.unfit(e);
+                throw LibraryCheck.unfit(e);
             }
         }
     }

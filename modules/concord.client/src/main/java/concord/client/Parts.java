@@ -38,23 +38,23 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
             MethodDescriptor<Q, R> method,
             Function<R, List<concord.proto.v1.Entry>> entries,
             ToLongFunction<R> revision,
-            BiFunction<Q, Come, Optional<Q>> rest) {}
+            BiFunction<Q, Progress, Optional<Q>> rest) {}
 
     /// The progress of a stream.
     ///
     /// @param revision the revision being read
     /// @param last the last key received; empty before the first entry
     /// @param count the number of entries received
-    record Come(long revision, ByteString last, int count) {}
+    record Progress(long revision, ByteString last, int count) {}
 
     private final Remote remote;
     private final Kind<Q, R> kind;
     private final Q asked;
-    private volatile Incoming<R> incoming;
+    private volatile ResponseStream<R> incoming;
     private volatile boolean closed;
     private int server;
     private Iterator<concord.proto.v1.Entry> part = List.<concord.proto.v1.Entry>of().iterator();
-    private Come come = new Come(0, ByteString.EMPTY, 0);
+    private Progress progress = new Progress(0, ByteString.EMPTY, 0);
     private boolean over;
 
     private Parts(Remote remote, Kind<Q, R> kind, Q asked) {
@@ -88,7 +88,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
             }
         }
         var entry = part.next();
-        come = new Come(come.revision, entry.getKey(), come.count + 1);
+        progress = new Progress(progress.revision, entry.getKey(), progress.count + 1);
         action.accept(Entries.entry(entry));
         return true;
     }
@@ -121,16 +121,16 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
 
     private void take(R next) {
         long revision = kind.revision.applyAsLong(next);
-        if (come.count > 0 && revision != come.revision) {
+        if (progress.count > 0 && revision != progress.revision) {
             throw new ConcordException.Internal(
                     "a server resumed the list at revision "
                             + revision
                             + " instead of "
-                            + come.revision
+                            + progress.revision
                             + "; run the same version on all servers",
                     null);
         }
-        come = new Come(revision, come.last, come.count);
+        progress = new Progress(revision, progress.last, progress.count);
         part = kind.entries.apply(next).iterator();
     }
 
@@ -154,10 +154,10 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
     ///
     /// @return false if the server reported no revision to resume at
     private boolean goesOn(String why) {
-        if (come.revision == 0) {
+        if (progress.revision == 0) {
             return false;
         }
-        Optional<Q> rest = kind.rest.apply(asked, come);
+        Optional<Q> rest = kind.rest.apply(asked, progress);
         over = rest.isEmpty();
         if (!over) {
             remote.calls().channels().leave(server);
@@ -165,9 +165,9 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
                     Level.DEBUG,
                     () ->
                             "resuming an interrupted list after "
-                                    + come.count
+                                    + progress.count
                                     + " entries of revision "
-                                    + come.revision
+                                    + progress.revision
                                     + ": "
                                     + why);
             incoming = remote.open(kind.method, rest.get());

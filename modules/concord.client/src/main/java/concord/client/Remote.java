@@ -35,7 +35,7 @@ record Remote(Calls calls, Context context) {
         return ask(method, request, Repeat.READ);
     }
 
-    <Q, R> Incoming<R> open(MethodDescriptor<Q, R> method, Q request) {
+    <Q, R> ResponseStream<R> open(MethodDescriptor<Q, R> method, Q request) {
         return calls.open(method, request, Repeat.READ, budget());
     }
 

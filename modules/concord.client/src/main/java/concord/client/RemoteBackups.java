@@ -68,7 +68,7 @@ final class RemoteBackups {
         }
     }
 
-    private Incoming<CreateBackupResponse> create(boolean send) {
+    private ResponseStream<CreateBackupResponse> create(boolean send) {
         var request = CreateBackupRequest.newBuilder().setSend(send).build();
         return remote.calls()
                 .open(
@@ -78,12 +78,12 @@ final class RemoteBackups {
                         Budget.of(PATIENCE));
     }
 
-    private static Backup first(Incoming<CreateBackupResponse> incoming) {
+    private static Backup first(ResponseStream<CreateBackupResponse> incoming) {
         return Backups.backup(incoming.waited(PATIENCE).orElseThrow().getFile());
     }
 
     private record IncomingBackup(
-            Backup backup, InputStream stream, Incoming<CreateBackupResponse> incoming)
+            Backup backup, InputStream stream, ResponseStream<CreateBackupResponse> incoming)
             implements BackupDownload {
 
         @Override
@@ -95,10 +95,10 @@ final class RemoteBackups {
     /// Reads the file from the chunks that follow the first message.
     private static final class Pieces extends InputStream {
 
-        private final Incoming<CreateBackupResponse> incoming;
+        private final ResponseStream<CreateBackupResponse> incoming;
         private InputStream piece = InputStream.nullInputStream();
 
-        Pieces(Incoming<CreateBackupResponse> incoming) {
+        Pieces(ResponseStream<CreateBackupResponse> incoming) {
             this.incoming = incoming;
         }
 
@@ -148,7 +148,7 @@ final class RemoteBackups {
     }
 
     /// @return whether the server accepted the whole file
-    private static boolean sendPieces(InputStream file, Outgoing.Sink<ByteString> sink)
+    private static boolean sendPieces(InputStream file, RequestStream.Sink<ByteString> sink)
             throws IOException {
         for (byte[] piece = file.readNBytes(PIECE_BYTES);
                 piece.length > 0;

@@ -34,7 +34,7 @@ final class RemoteWatcher implements Watcher {
     private final Remote remote;
     private final WatchRequest wanted;
     private volatile boolean closed;
-    private volatile @Nullable Incoming<WatchResponse> incoming;
+    private volatile @Nullable ResponseStream<WatchResponse> incoming;
 
     /// The current server, when the request was sent, and whether the server has responded.
     private int server;
@@ -103,7 +103,7 @@ final class RemoteWatcher implements Watcher {
         Budget budget = Budget.of(patience);
         while (true) {
             check();
-            Incoming<WatchResponse> from = incoming;
+            ResponseStream<WatchResponse> from = incoming;
             if (from == null && !reconnect(budget)) {
                 return Optional.empty();
             }
@@ -137,7 +137,7 @@ final class RemoteWatcher implements Watcher {
     /// Reads a message.
     ///
     /// @return the changes of a revision, once it is complete
-    private @Nullable Changes read(Incoming<WatchResponse> from, Budget budget)
+    private @Nullable Changes read(ResponseStream<WatchResponse> from, Budget budget)
             throws TimeoutException {
         try {
             Optional<WatchResponse> message = from.next(patience(budget));
@@ -197,7 +197,7 @@ final class RemoteWatcher implements Watcher {
     }
 
     private void cut(String why) {
-        Incoming<WatchResponse> broken = incoming;
+        ResponseStream<WatchResponse> broken = incoming;
         if (broken != null) {
             broken.close();
         }
@@ -239,7 +239,7 @@ final class RemoteWatcher implements Watcher {
         askedNanos = System.nanoTime();
         answered = false;
         var asked =
-                Incoming.of(
+                ResponseStream.of(
                         channels.channel(server),
                         WatchGrpc.getWatchMethod(),
                         CallOptions.DEFAULT,
@@ -254,7 +254,7 @@ final class RemoteWatcher implements Watcher {
     @Override
     public void close() {
         closed = true;
-        Incoming<WatchResponse> last = incoming;
+        ResponseStream<WatchResponse> last = incoming;
         if (last != null) {
             last.close();
         }

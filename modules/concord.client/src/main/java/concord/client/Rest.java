@@ -13,40 +13,40 @@ final class Rest {
 
     /// Resumes a range. The new server may lag behind the previous one, so it must first catch up
     /// to the revision.
-    static Optional<RangeRequest> of(RangeRequest asked, Parts.Come come) {
-        var rest = asked.toBuilder().setRevision(come.revision());
+    static Optional<RangeRequest> of(RangeRequest asked, Parts.Progress progress) {
+        var rest = asked.toBuilder().setRevision(progress.revision());
         rest.setConsistency(Consistency.CONSISTENCY_STRONG);
-        int left = asked.getLimit() - come.count();
+        int left = asked.getLimit() - progress.count();
         if (asked.hasLimit()) {
             rest.setLimit(left);
         }
-        if (come.count() > 0) {
-            rest.setAfter(come.last());
+        if (progress.count() > 0) {
+            rest.setAfter(progress.last());
         }
         return asked.hasLimit() && left <= 0 ? Optional.empty() : Optional.of(rest.build());
     }
 
     /// Resumes a query.
-    static Optional<QueryRequest> of(QueryRequest asked, Parts.Come come) {
-        var rest = asked.toBuilder().setRevision(come.revision());
+    static Optional<QueryRequest> of(QueryRequest asked, Parts.Progress progress) {
+        var rest = asked.toBuilder().setRevision(progress.revision());
         rest.setConsistency(Consistency.CONSISTENCY_STRONG);
-        int left = asked.getLimit() - come.count();
+        int left = asked.getLimit() - progress.count();
         if (asked.hasLimit()) {
             rest.setLimit(left);
         }
-        if (come.count() > 0) {
-            rest.setAfter(come.last()).setOffset(0);
+        if (progress.count() > 0) {
+            rest.setAfter(progress.last()).setOffset(0);
         }
         return asked.hasLimit() && left <= 0 ? Optional.empty() : Optional.of(rest.build());
     }
 
     /// Resumes an index lookup, which is not in key order.
-    static Optional<LookupRequest> of(LookupRequest asked, Parts.Come come) {
+    static Optional<LookupRequest> of(LookupRequest asked, Parts.Progress progress) {
         return Optional.of(
                 asked.toBuilder()
-                        .setRevision(come.revision())
+                        .setRevision(progress.revision())
                         .setConsistency(Consistency.CONSISTENCY_STRONG)
-                        .setOffset(come.count())
+                        .setOffset(progress.count())
                         .build());
     }
 }

@@ -49,7 +49,7 @@ final class Conditions {
     /// `If-None-Match: *`.
     ///
     /// @throws concord.web.http.FailureException with `CONDITION_FAILED` for a weak ETag, which
-    ///     asserts only semantic equivalence
+    ///   asserts only semantic equivalence
     static Condition ofHeaders(Exchange exchange) {
         List<Condition> found = new ArrayList<>(1);
         exchange.header(HeaderNames.IF_MATCH)

@@ -1,14 +1,10 @@
 package concord.web;
 
 import concord.core.Concord;
-import concord.core.Key;
 import concord.core.auth.AccessRole;
 import concord.core.auth.AccessRoles;
 import concord.core.auth.Grant;
-import concord.core.auth.Permission;
 import concord.core.auth.Token;
-import concord.json.EntryJson;
-import concord.json.JsonOutput;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;
@@ -36,7 +32,7 @@ final class IdentityRoutes {
             token.ifPresentOrElse(
                     it -> data.object("token", fields -> TokenRoutes.write(fields, it)),
                     () -> data.nothing("token"));
-            data.objects("grants", grants, IdentityRoutes::write);
+            data.objects("grants", grants, RoleRoutes::write);
         });
     }
 
@@ -54,14 +50,5 @@ final class IdentityRoutes {
                 .filter(role -> role.name().equals(name))
                 .findFirst()
                 .or(() -> roles.get(name));
-    }
-
-    private static void write(JsonOutput json, Grant grant) {
-        json.texts(
-                "permissions",
-                grant.permissions().stream().sorted().map(Permission::toString).toList());
-        Optional<Key> prefix = grant.prefix();
-        prefix.ifPresentOrElse(
-                key -> EntryJson.key(json, "prefix", key), () -> json.text("prefix", ""));
     }
 }

@@ -69,7 +69,7 @@ final class ListenerTls {
     /// @return empty if TLS is not configured
     /// @throws ConcordException.InvalidRequest if the settings are inconsistent
     /// @throws ConcordException.OpenFailed if a file is unusable; the message names the file and a
-    ///     fix
+    ///   fix
     static Optional<Tls> of(Settings settings) {
         return files(settings).map(files -> tls(files, clientAuth(settings)));
     }

@@ -101,7 +101,7 @@ final class RoleRoutes {
         json.objects(GRANTS, role.grants(), RoleRoutes::write);
     }
 
-    private static void write(JsonOutput json, Grant grant) {
+    static void write(JsonOutput json, Grant grant) {
         json.texts(
                 PERMISSIONS,
                 grant.permissions().stream().sorted().map(Permission::toString).toList());

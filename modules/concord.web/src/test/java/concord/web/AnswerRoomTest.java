@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Large answers that their clients do not read take room of `limits.requests-max-bytes`, which is
-/// here enough for one. They are larger than what the buffers between two sockets hold.
+/// Unread large responses count against `limits.requests-max-bytes`, which fits one here. They
+/// exceed the socket buffers.
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AnswerRoomTest {
 

@@ -146,7 +146,7 @@ class BackupRoutesTest {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
-                "it is not a backup of Concord",
+                "it is not a Concord backup",
                 send("/backups/verify", BodyPublishers.ofString("something else")));
         Expect.refused(
                 404,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is not HTTP, or not quite, gets an error envelope as well, and then the connection is over.
+/// Malformed HTTP gets an error envelope, and then the connection closes.
 class BrokenHttpTest {
 
     private static TestServer server;
@@ -116,7 +116,7 @@ class BrokenHttpTest {
     void a_request_line_that_is_too_long() throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/kv/" + "a".repeat(10_000) + " HTTP/1.1\nHost: test\n\n");
-            Expect.refused(414, "INVALID_REQUEST", "more than 8192 bytes", wire.receive());
+            Expect.refused(414, "INVALID_REQUEST", "the limit of 8192 bytes", wire.receive());
         }
     }
 
@@ -125,7 +125,7 @@ class BrokenHttpTest {
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/health HTTP/1.1\nHost: test\n")
                     .send("X-Long: " + "a".repeat(20_000) + "\n\n");
-            Expect.refused(431, "INVALID_REQUEST", "more than 16384 bytes", wire.receive());
+            Expect.refused(431, "INVALID_REQUEST", "the limit of 16384 bytes", wire.receive());
         }
     }
 

@@ -8,8 +8,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What caches between a client and the server may do: give nobody an old value, nor what another
-/// was allowed to see.
+/// Caches must serve neither stale values nor another caller's data.
 class CachesTest {
 
     private static String told(HttpResponse<String> answer) {

@@ -30,7 +30,7 @@ class ClusterMembersTest {
                     "\\{\"id\":\"(n.)\",\"address\":\"127.0.0.1:[0-9]+\","
                             + "\"role\":\"(leader|follower)\",\"lag_entries\":([0-9]+|null)}");
 
-    /// So that nobody is elected between a call and its answer because the machine is busy.
+    /// Avoids spurious elections on a busy machine.
     private static final Duration CALM = Duration.ofSeconds(3);
 
     @TempDir Path directory;

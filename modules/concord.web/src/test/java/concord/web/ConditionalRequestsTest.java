@@ -260,7 +260,7 @@ class ConditionalRequestsTest {
                 .statusCode();
     }
 
-    /// A cache that asks whether it still holds would show the first time to live for ever.
+    /// A revalidating cache would serve the original TTL forever.
     @Test
     void an_answer_with_a_time_to_live_has_no_etag() throws Exception {
         HttpResponse<String> answer =

@@ -24,12 +24,12 @@ class CutWatchTest {
     private static final int WRITES = 100_000;
     private static final int CUTS = 10;
 
-    /// How far the writes may be ahead of what was heard, so that they run until the last cut.
+    /// How far writes may run ahead of the watch, so that they last until the final cut.
     private static final int AHEAD = 5_000;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    /// The id of the last event that was heard, as a browser keeps it.
+    /// The last event id received, as a browser tracks it.
     private String lastId = "";
 
     private long heard;
@@ -61,7 +61,7 @@ class CutWatchTest {
         store.put("k/last", Value.of(WRITES)).join();
     }
 
-    /// Listens until this many events were heard in all, then cuts the connection, wherever it is.
+    /// Reads until this many events have been received in total, then cuts the connection.
     private void hear(URI watch, long until) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(watch);
         if (!lastId.isEmpty()) {

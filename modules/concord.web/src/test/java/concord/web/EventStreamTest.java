@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What a client hears while nothing happens.
+/// The output of an idle event stream.
 class EventStreamTest {
 
     /// Brings nothing, passes these revisions and closes.

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.http.HttpResponse;
 
-/// What a client expects of an answer.
+/// Assertions on responses.
 final class Expect {
 
     private Expect() {}

@@ -6,7 +6,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.HexFormat;
 
-/// The first message of a TLS client (RFC 5246 §7.4.1.2), for what no library says any more.
+/// A raw TLS ClientHello (RFC 5246 §7.4.1.2), for obsolete versions and suites that libraries
+/// refuse to offer.
 final class FirstWords {
 
     private static final HexFormat HEX = HexFormat.of();

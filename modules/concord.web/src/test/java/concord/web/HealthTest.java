@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What load balancers ask.
+/// Liveness and readiness probes.
 class HealthTest {
 
     private static final Pattern HEALTHY =

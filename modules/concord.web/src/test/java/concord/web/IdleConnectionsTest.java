@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/// Connections that nothing comes through for a while, or too little.
+/// Idle and slow connections.
 class IdleConnectionsTest {
 
     private static final Duration NEVER = Duration.ofHours(1);
@@ -88,8 +88,7 @@ class IdleConnectionsTest {
         }
     }
 
-    /// A client that goes on sending a little for as long as it is let is cut, and another one on
-    /// the same server is not.
+    /// Asserts that a trickling client is disconnected while another client is not.
     private static void assertCut(HttpEndpoint.Patience patience, String beginning, String more)
             throws Exception {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();

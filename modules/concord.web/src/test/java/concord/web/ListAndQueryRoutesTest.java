@@ -231,7 +231,7 @@ class ListAndQueryRoutesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"prefix\":1}|prefix: it has to be a text",
+                "{\"prefix\":1}|prefix: it has to be a string",
                 "{\"pattern\":\"(\"}|pattern",
                 "{\"limit\":0}|limit is 0",
                 "{\"where\":{\"field\":\"/a\",\"op\":\"~\",\"value\":1}}|'op' is '~'",

@@ -25,13 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Real handshakes with the listener: which are offered, and who gets in.
+/// Real TLS handshakes: protocols offered and clients admitted.
 class ListenerTlsTest {
 
     private static final TestCertificates OURS = new TestCertificates();
     private static final TestCertificates STRANGE = new TestCertificates();
 
-    /// Says who asks.
+    /// Returns the client's certificate subject.
     private static final Route WHO =
             Route.get(
                     "/who",
@@ -61,7 +61,7 @@ class ListenerTlsTest {
                 clientAuth);
     }
 
-    /// Who the server takes a client for.
+    /// Returns the identity that the server sees for a client.
     private static String who(HttpEndpoint server, @Nullable KeyedCertificate own)
             throws Exception {
         try (TlsWire wire = new TlsWire(server.address(), OURS.trusting(own))) {
@@ -100,8 +100,8 @@ class ListenerTlsTest {
         }
     }
 
-    /// The JDK of the tests does not speak them at all, unless it is told to; OpenSSL may not
-    /// either. So the first words of such a client are written here.
+    /// The JDK disables these versions by default and OpenSSL may too, so the test sends a raw
+    /// ClientHello.
     @ParameterizedTest
     @CsvSource({"0301, TLS 1.0", "0302, TLS 1.1"})
     void older_versions_are_refused(String version, String name) throws Exception {
@@ -181,16 +181,16 @@ class ListenerTlsTest {
     void a_stranger_with_a_certificate_is_refused(String clientAuth) throws Exception {
         Instant past = Instant.parse("2025-03-01T00:00:00Z");
         try (HttpEndpoint server = asking(clientAuth)) {
-            // A JDK client shows its certificate only where the server names its authority: the two
-            // have one name here, and other keys.
+            // A JDK client sends its certificate only if the server names its CA, so both CAs have
+            // the same name but different keys.
             assertRefused(server, STRANGE.client("app"));
             assertRefused(server, OURS.client("app", past));
             assertEquals("CN=app", who(server, OURS.client("app")));
         }
     }
 
-    /// Whichever the version: with TLS 1.2 the handshake fails, with 1.3 what comes after, where
-    /// the end of the connection may overtake the reason for it.
+    /// TLS 1.2 fails in the handshake. TLS 1.3 fails afterwards, and the close may arrive before
+    /// the alert.
     private static void assertRefused(HttpEndpoint server, KeyedCertificate own) throws Exception {
         for (String version : List.of("TLSv1.2", "TLSv1.3")) {
             SSLContext context = OURS.trusting(own);

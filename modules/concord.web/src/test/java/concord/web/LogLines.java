@@ -7,7 +7,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/// What a logger tells while this is open, kept from the console: `WARNING what happened`.
+/// Captures a logger's records as `WARNING message` and keeps them off the console.
 final class LogLines extends Handler implements AutoCloseable {
 
     private final Logger logger;

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients of HTTP/1.0: nginx as it comes, and the probes of HAProxy, which name no host. An answer
-/// ends with its connection, for they know no chunks (RFC 9112, §7.1).
+/// HTTP/1.0 clients: nginx by default, and HAProxy probes, which send no `Host`. They do not
+/// support chunks (RFC 9112, §7.1), so responses end with the connection.
 class OldClientsTest {
 
     private static final TestServer SERVER = new TestServer();

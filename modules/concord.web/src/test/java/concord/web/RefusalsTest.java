@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Whatever is wrong with a request, the answer is an error envelope that says what, and nothing is
-/// changed.
+/// An invalid request gets an error envelope with the reason and changes nothing.
 class RefusalsTest {
 
     private static TestServer server;

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What all requests together may hold: `limits.requests-max-bytes`, which is here what one of the
-/// largest size takes.
+/// `limits.requests-max-bytes`, set here to fit one request of the maximum size.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RequestRoomTest {
 
@@ -57,8 +56,8 @@ class RequestRoomTest {
         }
     }
 
-    /// Sends a large body but for its last byte, and waits until the server has it. Whoever comes
-    /// first has the room, which may be a request that only tries: then it is sent again.
+    /// Sends a large body except its last byte and waits until the server holds it. Retries if a
+    /// probing request took the budget first.
     private Wire sendAlmost() throws Exception {
         while (true) {
             Wire wire = server.wire();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What a member tells of itself.
+/// The status of a member.
 class StatusTest {
 
     private TestServer server;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class StoppedWatchTest {
 
-    /// So that no client takes it for a failure, as it does what breaks off.
+    /// Clients would treat a truncated response as a failure.
     @Test
     void ends_as_answers_end() throws IOException {
         TestServer server = new TestServer();

@@ -86,9 +86,9 @@ final class TestCertificates {
         return Settings.parse(texts);
     }
 
-    /// What a client is made of that trusts this authority.
+    /// Returns a client context that trusts this CA.
     ///
-    /// @param own what it shows, or null for nothing
+    /// @param own the client certificate, or null
     SSLContext trusting(@Nullable KeyedCertificate own) throws Exception {
         char[] password = new char[0];
         KeyStore keys = KeyStore.getInstance("PKCS12");

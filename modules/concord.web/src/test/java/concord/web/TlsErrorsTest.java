@@ -106,7 +106,7 @@ class TlsErrorsTest {
     @CsvSource({"tls.cert", "tls.key", "tls.client-ca"})
     void a_file_that_is_not_there(String setting) {
         assertEquals(
-                setting + " DIR/none.pem is not there; set it to a file that is",
+                setting + " DIR/none.pem does not exist; check the path",
                 refusal(with(setting, "none.pem")));
     }
 
@@ -139,10 +139,9 @@ class TlsErrorsTest {
                 directory.resolve("key.pem"),
                 "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----");
         assertEquals(
-                "tls.key DIR/key.pem is encrypted, and nobody is there to type its password;"
-                        + " convert"
-                        + " it: openssl pkcs8 -topk8 -nocrypt -in DIR/key.pem -out key.pem, and let"
-                        + " only the user that runs Concord read that",
+                "tls.key DIR/key.pem is encrypted, and password-protected keys are not supported;"
+                        + " convert it: openssl pkcs8 -topk8 -nocrypt -in DIR/key.pem -out key.pem,"
+                        + " and make the result readable only by the user that runs Concord",
                 refusal(with()));
     }
 
@@ -151,8 +150,8 @@ class TlsErrorsTest {
         Files.writeString(directory.resolve("key.pem"), OURS.server().keyPem());
         assertEquals(
                 "tls.key DIR/key.pem is not the key of the certificate in tls.cert DIR/cert.pem"
-                        + " (CN=server); set the two that were made together, the certificate of"
-                        + " that key first in its file",
+                        + " (CN=server); use a matching pair, with the key's certificate first in"
+                        + " its file",
                 refusal(with()));
     }
 
@@ -160,7 +159,7 @@ class TlsErrorsTest {
     void a_chain_whose_authority_comes_first() throws IOException {
         Path cert = directory.resolve("cert.pem");
         Files.writeString(cert, OURS.pem() + Files.readString(cert));
-        assertTrue(refusal(with()).contains("the certificate of that key first in its file"));
+        assertTrue(refusal(with()).contains("the key's certificate first in its file"));
     }
 
     @Test

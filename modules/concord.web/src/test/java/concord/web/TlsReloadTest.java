@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Files that change while the server runs: what comes later goes by the new ones, what was there
-/// before goes on, and broken ones change nothing.
+/// TLS files change at run time: new connections use them, existing ones continue, and invalid
+/// files are ignored.
 class TlsReloadTest {
 
     private static final TestCertificates OURS = new TestCertificates();
@@ -45,7 +45,7 @@ class TlsReloadTest {
         return keyed.certificate().getSerialNumber().toString();
     }
 
-    /// What the server shows to a client that comes now.
+    /// Returns the certificate that a new connection sees.
     private static String shown(TestServer server) {
         try (TlsWire wire = new TlsWire(server.address(), OURS.trusting(null))) {
             return wire.serial();
@@ -84,7 +84,7 @@ class TlsReloadTest {
             assertTrue(
                     log.lines()
                             .getLast()
-                            .startsWith("INFO the files of tls were read anew; the certificate is"),
+                            .startsWith("INFO the files of tls were reloaded; the certificate is"),
                     log.lines()::toString);
         }
     }
@@ -103,7 +103,7 @@ class TlsReloadTest {
             assertEquals(serial(first), shown(server));
 
             Files.delete(cert);
-            awaitWarning(server, "tls.cert " + cert + " is not there");
+            awaitWarning(server, "tls.cert " + cert + " does not exist");
             assertEquals(serial(first), shown(server));
 
             TestCertificates.write(directory, second);
@@ -112,7 +112,10 @@ class TlsReloadTest {
     }
 
     private void awaitWarning(TestServer server, String why) {
-        String expected = "WARNING the files of tls have changed and those before are kept: " + why;
+        String expected =
+                "WARNING the files of tls have changed but cannot be loaded; the previous ones stay"
+                        + " in use: "
+                        + why;
         Await.until(
                 expected,
                 () -> {

@@ -42,7 +42,7 @@ class WatchRoutesTest {
 
     private record Event(String id, String type, String data) {}
 
-    /// A client as browsers are: it knows the last id, also of what is no event.
+    /// A browser-like client, which tracks the last id even without an event.
     private final class Events implements AutoCloseable {
         private final HttpClient client = HttpClient.newHttpClient();
         private final BufferedReader lines;

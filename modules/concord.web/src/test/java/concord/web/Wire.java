@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A connection that sends what it is told, also what no HTTP client would.
+/// A raw connection that can send invalid HTTP.
 final class Wire implements AutoCloseable {
 
     private final Socket socket;

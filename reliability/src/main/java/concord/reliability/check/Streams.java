@@ -65,7 +65,11 @@ public final class Streams {
         for (Step step : stream.steps()) {
             if (step.revision() <= before) {
                 faults.add(
-                        stream.name() + " received revision " + step.revision() + " after " + before);
+                        stream.name()
+                                + " received revision "
+                                + step.revision()
+                                + " after "
+                                + before);
             }
             before = step.revision();
         }

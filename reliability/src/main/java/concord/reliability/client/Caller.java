@@ -19,7 +19,7 @@ final class Caller implements Runnable {
     private static final long LONGEST_PAUSE_NANOS = 30_000_000;
 
     private final String name;
-    private final Line line;
+    private final ReconnectingClient line;
     private final boolean stays;
     private final Mix mix;
     private final Recording recording;
@@ -29,7 +29,7 @@ final class Caller implements Runnable {
 
     Caller(
             String name,
-            Line line,
+            ReconnectingClient line,
             boolean stays,
             Mix mix,
             Recording recording,

@@ -4,8 +4,7 @@ import java.util.Locale;
 
 /// The kinds of fault.
 public enum FaultKind {
-    KILL(
-            "a process is killed, sometimes with a power loss that truncates unsynced writes"),
+    KILL("a process is killed, sometimes with a power loss that truncates unsynced writes"),
     PAUSE("a process is paused and later resumed"),
     PARTITION("a minority is cut off from the others; clients still reach it"),
     ONEWAY("a member can receive but not send, or the reverse"),

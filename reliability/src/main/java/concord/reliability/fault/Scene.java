@@ -73,7 +73,9 @@ public record Scene(
                                                 .filter(it -> it.stream().distinct().count() == 1)
                                                 .isPresent(),
                                 patience);
-        return equal ? Optional.empty() : Optional.of("opens, but its state differs from the others'");
+        return equal
+                ? Optional.empty()
+                : Optional.of("opens, but its state differs from the others'");
     }
 
     /// Records an anomaly unless a started member becomes healthy.

@@ -125,7 +125,7 @@ public final class Network {
     ///
     /// @param kilobytesPerSecond the bandwidth
     /// @param delayMillis the maximum queueing delay; excess packets are dropped, and TCP
-    ///     retransmits them
+    ///   retransmits them
     public void slow(int member, int kilobytesPerSecond, int delayMillis) {
         int queueBytes = kilobytesPerSecond * delayMillis;
         traffic(member, "qdisc add dev eth0 root handle 1: htb default 2");

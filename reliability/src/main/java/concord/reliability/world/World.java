@@ -15,7 +15,7 @@ public final class World implements AutoCloseable {
     /// @param faults the source of `faults.c`
     /// @param directory the working directory, which is emptied first
     /// @param settings settings for every member in addition to those for membership
-    public record Matter(
+    public record Config(
             int members,
             Path image,
             Path agent,
@@ -24,7 +24,7 @@ public final class World implements AutoCloseable {
             List<String> settings) {
 
         /// Keeps a copy.
-        public Matter {
+        public Config {
             settings = List.copyOf(settings);
         }
     }
@@ -39,9 +39,9 @@ public final class World implements AutoCloseable {
     }
 
     /// Creates the environment without starting any process.
-    public static World make(Matter matter) {
-        Tools.empty(matter.directory());
-        Path library = matter.directory().resolve("faults.so");
+    public static World make(Config config) {
+        Tools.empty(config.directory());
+        Path library = config.directory().resolve("faults.so");
         Tools.run(
                 "gcc",
                 "-O2",
@@ -53,23 +53,23 @@ public final class World implements AutoCloseable {
                 "-pthread",
                 "-o",
                 library.toString(),
-                matter.faults().toString(),
+                config.faults().toString(),
                 "-ldl");
-        World world = new World(new Network(matter.members()));
-        for (int number = 1; number <= matter.members(); number++) {
-            world.machines.add(machine(number, matter, world.network, library));
+        World world = new World(new Network(config.members()));
+        for (int number = 1; number <= config.members(); number++) {
+            world.machines.add(machine(number, config, world.network, library));
         }
         return world;
     }
 
-    private static Machine machine(int number, Matter matter, Network network, Path library) {
-        Path directory = matter.directory().resolve("n" + number);
+    private static Machine machine(int number, Config config, Network network, Path library) {
+        Path directory = config.directory().resolve("n" + number);
         Tools.empty(directory);
         return new Machine(
                 number,
                 directory,
-                new Launch(number, network, matter.agent(), library),
-                new Setup(matter.image(), HEAP_MEGABYTES, matter.settings()),
+                new Launch(number, network, config.agent(), library),
+                new Setup(config.image(), HEAP_MEGABYTES, config.settings()),
                 new Disk(directory.resolve(Machine.PAGE)));
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// Checks the cluster's health from the status of its reachable servers.
 ///
 /// @param answered the probe results
-record ClusterCheck(List<Answered> answered) {
+record ClusterCheck(List<ProbeResult> answered) {
 
     private static final Duration CLOCKS_APART = Duration.ofMillis(500);
     private static final long FAR_BEHIND = 1000;
@@ -38,7 +38,7 @@ record ClusterCheck(List<Answered> answered) {
         return findings;
     }
 
-    private static Finding serves(Answered each) {
+    private static Finding serves(ProbeResult each) {
         String check = "server";
         if (each.status().isEmpty()) {
             return Finding.warning(
@@ -148,7 +148,7 @@ record ClusterCheck(List<Answered> answered) {
 
     private Finding versions() {
         Map<String, String> byMember = new TreeMap<>();
-        for (Answered each : answered) {
+        for (ProbeResult each : answered) {
             each.status()
                     .ifPresent(it ->
                             byMember.put(
@@ -166,8 +166,10 @@ record ClusterCheck(List<Answered> answered) {
 
     /// Checks clock skew between members, or against the local clock if there is only one.
     private Finding clocks() {
-        Answered first = answered.stream().min(Comparator.comparing(Answered::ahead)).orElseThrow();
-        Answered last = answered.stream().max(Comparator.comparing(Answered::ahead)).orElseThrow();
+        ProbeResult first =
+                answered.stream().min(Comparator.comparing(ProbeResult::ahead)).orElseThrow();
+        ProbeResult last =
+                answered.stream().max(Comparator.comparing(ProbeResult::ahead)).orElseThrow();
         boolean several = answered.size() > 1;
         Duration apart = several ? last.ahead().minus(first.ahead()) : first.ahead().abs();
         Duration error = several ? last.error().plus(first.error()) : first.error();

@@ -43,8 +43,9 @@ public final class DoctorCommand {
     private static int run(Call call, SettingOptions options, List<Setting<?>> known)
             throws IOException {
         Settings settings = call.settings(options);
-        Configured member =
-                new Configured(settings, known, path -> call.shell().file(path.toString()));
+        MemberConfiguration member =
+                new MemberConfiguration(
+                        settings, known, path -> call.shell().file(path.toString()));
         List<Finding> findings = new Examination(call, member).findings();
         tell(call, findings);
         return count(findings, Finding.State.FAILED) == 0 ? ExitCode.OK : ExitCode.FAILED;

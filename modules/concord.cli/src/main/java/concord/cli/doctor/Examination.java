@@ -19,11 +19,11 @@ final class Examination {
     private static final int LOCAL_PORT_DEFAULT = 4000;
 
     private final Call call;
-    private final Configured member;
+    private final MemberConfiguration member;
     private final DataLock lock;
     private final ServerProbe probe;
 
-    Examination(Call call, Configured member) throws IOException {
+    Examination(Call call, MemberConfiguration member) throws IOException {
         this.call = call;
         this.member = member;
         this.lock = DataLock.of(member.data());
@@ -140,7 +140,7 @@ final class Examination {
             return List.of();
         }
         List<Finding> findings = new ArrayList<>();
-        List<Answered> answered = new ArrayList<>();
+        List<ProbeResult> answered = new ArrayList<>();
         for (String endpoint : named.isEmpty() ? List.of(local(port)) : named) {
             try {
                 answered.add(probe.ask(endpoint));

@@ -21,7 +21,7 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
     /// Runs the check.
     ///
     /// @param member tests whether a member responds on the port; called if an unknown process
-    ///     holds it
+    ///   holds it
     Finding finding(BooleanSupplier member) {
         if (port == 0) {
             return Finding.ok(setting, "any free port");
@@ -46,7 +46,7 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
                                 + hostSetting
                                 + " to a local address, or to 0.0.0.0 for all interfaces");
             }
-            Optional<Holder> holder = Holder.of(port);
+            Optional<PortOwner> holder = PortOwner.of(port);
             if (port < FIRST_FREE_TO_ALL && holder.isEmpty() && !lock.isHeld()) {
                 return bad(
                         "cannot bind to " + at + ": " + e.getMessage(),
@@ -56,7 +56,7 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
         }
     }
 
-    private Finding taken(String at, Optional<Holder> holder, BooleanSupplier member) {
+    private Finding taken(String at, Optional<PortOwner> holder, BooleanSupplier member) {
         boolean byItself =
                 lock.isHeld()
                         && holder.map(it -> lock.holder().orElse(it.pid()) == it.pid())
@@ -64,7 +64,7 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
         if (byItself) {
             return Finding.ok(setting, at + " is in use by " + lock.member());
         }
-        String by = holder.map(Holder::toString).orElse("a process that only root can see");
+        String by = holder.map(PortOwner::toString).orElse("a process that only root can see");
         if (member.getAsBoolean()) {
             if (lock.state() == DataLock.State.HIDDEN) {
                 return Finding.ok(setting, at + " is in use by a Concord member: " + by);

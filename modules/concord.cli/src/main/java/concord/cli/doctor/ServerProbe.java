@@ -53,10 +53,10 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
     /// Probes a server.
     ///
     /// @throws IOException if it is unreachable or not a Concord server
-    Answered ask(String endpoint) throws IOException {
+    ProbeResult ask(String endpoint) throws IOException {
         Clock clock = clock(endpoint);
         Reply status = get(endpoint, "/status");
-        return new Answered(
+        return new ProbeResult(
                 endpoint,
                 clock.ahead(),
                 clock.error(),

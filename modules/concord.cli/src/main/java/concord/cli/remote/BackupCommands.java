@@ -277,6 +277,6 @@ public final class BackupCommands {
 
     /// Returns the backup API, with progress shown on a terminal.
     private static Backups backups(Call call) throws IOException {
-        return new ShownBackups(call.client().backups(), call.shell().terminal());
+        return new BackupsWithProgress(call.client().backups(), call.shell().terminal());
     }
 }

@@ -166,7 +166,7 @@ public final class Call implements AutoCloseable {
             String endpoints = ServerOptions.endpoints(this);
             open = ServerOptions.connect(this, endpoints);
             client = open;
-            Listening.check(endpoints);
+            ReachabilityCheck.check(endpoints);
         }
         return open;
     }
@@ -206,7 +206,7 @@ public final class Call implements AutoCloseable {
     /// Returns the member settings, for a command that accepts them.
     ///
     /// @throws concord.core.ConcordException.InvalidRequest if there were errors, listed one per
-    ///     line
+    ///   line
     public Settings settings(SettingOptions options) {
         return options.settings(spec);
     }

@@ -62,7 +62,7 @@ public final class ClusterCommands {
         boolean failed = false;
         for (String endpoint : ServerOptions.endpoints(call).split(",", -1)) {
             try (Client client = call.client(endpoint)) {
-                Listening.check(endpoint);
+                ReachabilityCheck.check(endpoint);
                 Status status = client.status();
                 answered.add(new Asked(endpoint, status));
                 failed |= !status.ready();
@@ -195,7 +195,8 @@ public final class ClusterCommands {
 
     private static int add(Call call) throws IOException {
         Joining joining = Joining.of(MEMBER, call.parameter(MEMBER));
-        try (Waiting _ = new Waiting(call.shell().terminal(), joining.id() + " is catching up")) {
+        try (ElapsedTimeDisplay _ =
+                new ElapsedTimeDisplay(call.shell().terminal(), joining.id() + " is catching up")) {
             call.client().cluster().add(joining.id(), joining.address());
         }
         return done(call, "added " + joining.id() + " to the cluster", "added", joining.id());
@@ -237,8 +238,8 @@ public final class ClusterCommands {
         String old = call.parameter(OLD);
         Joining joining = Joining.of(NEW, call.parameter(NEW));
         Cluster cluster = call.client().cluster();
-        try (Waiting _ =
-                new Waiting(
+        try (ElapsedTimeDisplay _ =
+                new ElapsedTimeDisplay(
                         call.shell().terminal(), "replacing " + old + " with " + joining.id())) {
             cluster.replace(old, joining.id(), joining.address());
         } catch (ConcordException e) {

@@ -50,7 +50,7 @@ final class ExportCommand {
         if (name.equals(Input.STANDARD)) {
             Answer answer = call.answer();
             if (call.flag(CSV)) {
-                answer.line(Cells.row(Cells.COLUMNS));
+                answer.line(CsvCells.row(CsvCells.COLUMNS));
             }
             try (Stream<Entry> entries = call.store().stream(range)) {
                 for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
@@ -107,7 +107,7 @@ final class ExportCommand {
                 Stream<Entry> entries = store.stream(range);
                 BufferedWriter out = Files.newBufferedWriter(file, StandardOpenOption.WRITE)) {
             if (call.flag(CSV)) {
-                out.write(Cells.row(Cells.COLUMNS) + "\n");
+                out.write(CsvCells.row(CsvCells.COLUMNS) + "\n");
             }
             for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
                 out.write(line(call, all.next()));
@@ -120,7 +120,7 @@ final class ExportCommand {
 
     private static String line(Call call, Entry entry) throws IOException {
         return call.flag(CSV)
-                ? Cells.row(entry)
+                ? CsvCells.row(entry)
                 : Answer.object(json -> EntryFields.write(json, entry));
     }
 }

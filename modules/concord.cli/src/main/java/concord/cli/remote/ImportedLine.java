@@ -44,7 +44,7 @@ record ImportedLine(
     /// with one entry per field.
     ///
     /// @param prefix prepended to the field names of a plain object; if absent, plain objects are
-    ///     rejected
+    ///   rejected
     static List<ImportedLine> parse(byte[] json, Optional<String> prefix) throws WrongException {
         try {
             return read(JsonFields.read(json, "the entry", FORM), prefix);

@@ -148,19 +148,19 @@ final class ImportedRows implements ImportSource {
         for (Map.Entry<String, String> cell : cells.entrySet()) {
             String text = cell.getValue();
             switch (cell.getKey()) {
-                case "key" -> json.writeStringField("key", Cells.text(text));
+                case "key" -> json.writeStringField("key", CsvCells.text(text));
                 case "value" -> {
                     json.writeFieldName("value");
                     if (isRaw) {
                         json.writeString(text);
                     } else {
-                        json.writeRawValue(Cells.value(text).toString());
+                        json.writeRawValue(CsvCells.value(text).toString());
                     }
                 }
                 default -> {
                     if (!text.isBlank()) {
                         json.writeFieldName(cell.getKey());
-                        json.writeRawValue(Cells.value(text.strip()).toString());
+                        json.writeRawValue(CsvCells.value(text.strip()).toString());
                     }
                 }
             }

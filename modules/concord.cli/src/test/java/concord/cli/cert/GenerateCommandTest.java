@@ -177,7 +177,8 @@ class GenerateCommandTest {
         certificate("n2/server.pem").verify(certificate("certs/ca.pem").getPublicKey());
         assertTrue(
                 out.toString(StandardCharsets.UTF_8)
-                        .contains("\n  n2/ca.pem and certs/ca-key.pem: the authority\n"),
+                        .contains(
+                                "\n  n2/ca.pem and certs/ca-key.pem: the certificate authority\n"),
                 () -> out.toString(StandardCharsets.UTF_8));
     }
 
@@ -242,7 +243,7 @@ class GenerateCommandTest {
 
         assertTrue(
                 err.toString(StandardCharsets.UTF_8)
-                        .contains("CN=concord-server is not that of an authority"),
+                        .contains("CN=concord-server is not a CA certificate"),
                 () -> err.toString(StandardCharsets.UTF_8));
         assertTrue(!Files.exists(directory.resolve("n2")));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is proposed for a name that does not exist.
+/// Suggestions for unknown names.
 class SuggestionTest {
 
     private static final List<String> NAMES =

@@ -105,7 +105,7 @@ class CertificateCheckTest {
         assertEquals(Finding.State.FAILED, finding.state());
         assertTrue(
                 finding.found().contains(" is not the key of the certificate in "), finding::found);
-        assertTrue(finding.advice().startsWith("set the two that were made "), finding::advice);
+        assertTrue(finding.advice().startsWith("use a matching pair, "), finding::advice);
     }
 
     @Test
@@ -114,7 +114,7 @@ class CertificateCheckTest {
 
         assertEquals(Finding.State.FAILED, finding.state());
         assertEquals(
-                "raft.tls.key " + directory.resolve("n3.key") + " is not there", finding.found());
+                "raft.tls.key " + directory.resolve("n3.key") + " does not exist", finding.found());
     }
 
     @Test

@@ -19,7 +19,7 @@ class ClusterCheckTest {
              {"id": "n3", "role": "follower", "lag_entries": %s}]\
             """;
 
-    private static Answered answered(
+    private static ProbeResult answered(
             String node, int aheadMillis, String leader, String version, String members) {
         String status =
                 """
@@ -27,7 +27,7 @@ class ClusterCheckTest {
                  "members": %s}\
                 """
                         .formatted(node, leader, version, members);
-        return new Answered(
+        return new ProbeResult(
                 "http://" + node + ":4000",
                 Duration.ofMillis(aheadMillis),
                 Duration.ofMillis(1),
@@ -35,11 +35,11 @@ class ClusterCheckTest {
                 "");
     }
 
-    private static Answered n1(String members) {
+    private static ProbeResult n1(String members) {
         return answered("n1", 3, "\"n1\"", "0.1.0", members);
     }
 
-    private static Map<String, Finding> of(Answered... answered) {
+    private static Map<String, Finding> of(ProbeResult... answered) {
         Map<String, Finding> byCheck = new TreeMap<>();
         new ClusterCheck(List.of(answered))
                 .findings()
@@ -47,7 +47,7 @@ class ClusterCheckTest {
         return byCheck;
     }
 
-    private static Finding of(String check, Answered... answered) {
+    private static Finding of(String check, ProbeResult... answered) {
         return Optional.ofNullable(of(answered).get(check)).orElseThrow();
     }
 
@@ -101,8 +101,8 @@ class ClusterCheckTest {
 
     @Test
     void versions_and_clocks_are_compared() {
-        Answered n1 = n1(MEMBERS.formatted("0", "0"));
-        Answered n2 = answered("n2", -600, "\"n1\"", "0.2.0", "null");
+        ProbeResult n1 = n1(MEMBERS.formatted("0", "0"));
+        ProbeResult n2 = answered("n2", -600, "\"n1\"", "0.2.0", "null");
 
         assertEquals(
                 Finding.warning(
@@ -117,8 +117,8 @@ class ClusterCheckTest {
 
     @Test
     void who_does_not_tell_is_asked_for_a_token() {
-        Answered closed =
-                new Answered(
+        ProbeResult closed =
+                new ProbeResult(
                         "http://n1:4000",
                         Duration.ZERO,
                         Duration.ZERO,

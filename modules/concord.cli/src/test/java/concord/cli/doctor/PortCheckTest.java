@@ -80,9 +80,7 @@ class PortCheckTest {
                 new PortCheck(FREE, "raft.port", "no.such.host.invalid", 7000, true)
                         .finding(() -> false);
         assertEquals("unknown host no.such.host.invalid", unknown.found());
-        assertEquals(
-                "set raft.host to a local address, or to 0.0.0.0 for all interfaces",
-                unknown.advice());
+        assertEquals("set raft.host to a name or an address of this machine", unknown.advice());
 
         Finding elsewhere =
                 new PortCheck(FREE, "raft.port", "192.0.2.1", 7000, true).finding(() -> false);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What is asked over HTTP, of a listener that answers one call a connection.
+/// Probes a listener that serves one request per connection.
 class ServerProbeTest {
 
     private static final Duration AHEAD = Duration.ofHours(2);
@@ -94,7 +94,7 @@ class ServerProbeTest {
     void the_status_and_the_clock_are_asked() throws IOException {
         answer(200, "{\"data\":{\"node\":\"n7\"}}");
 
-        Answered answered = probe.ask(endpoint());
+        ProbeResult answered = probe.ask(endpoint());
 
         assertEquals("n7", answered.name());
         Duration wrong = answered.ahead().minus(AHEAD).abs();

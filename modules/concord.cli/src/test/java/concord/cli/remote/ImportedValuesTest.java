@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportedValuesTest {
 
-    /// The values of a text, each behind the line at which it begins.
+    /// Returns the values of a file, each prefixed with its starting line.
     private static List<String> values(byte[] file) throws Exception {
         ImportSource values = ImportSource.of(new ByteArrayInputStream(file));
         List<String> all = new ArrayList<>();

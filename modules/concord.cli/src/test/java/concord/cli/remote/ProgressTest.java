@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What a person sees of long work, on a screen alone.
+/// Progress is shown only on a terminal.
 @Timeout(60)
 class ProgressTest {
 
@@ -118,7 +118,7 @@ class ProgressTest {
                     }
                 };
         Terminal screen = new Terminal(InputStream.nullInputStream(), err, err, false, true);
-        try (Waiting _ = new Waiting(screen, "backup")) {
+        try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(screen, "backup")) {
             counted.await();
         }
         assertTrue(shown().endsWith(FROM_START));
@@ -127,7 +127,7 @@ class ProgressTest {
     @Test
     void what_is_over_is_over_for_one_who_is_interrupted_too() {
         Thread.currentThread().interrupt();
-        try (Waiting _ = new Waiting(terminal(true), "backup")) {
+        try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal(true), "backup")) {
             assertTrue(Thread.currentThread().isInterrupted());
         }
         assertTrue(Thread.interrupted());
@@ -135,7 +135,7 @@ class ProgressTest {
 
     @Test
     void a_script_is_not_told_that_it_waits() {
-        try (Waiting _ = new Waiting(terminal(false), "backup")) {
+        try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal(false), "backup")) {
             assertEquals("", shown());
         }
         assertEquals("", shown());

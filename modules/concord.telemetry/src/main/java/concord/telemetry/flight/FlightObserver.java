@@ -10,7 +10,7 @@ final class FlightObserver implements Observer {
     public void on(Event event) {
         switch (event) {
             case Event.Committed(int proposals, long nanos) -> {
-                var commit = new Flight.Commit();
+                var commit = new FlightEvents.Commit();
                 if (commit.isEnabled()) {
                     commit.proposals = proposals;
                     commit.took = nanos;
@@ -18,7 +18,7 @@ final class FlightObserver implements Observer {
                 }
             }
             case Event.Applied(long index, int commands, long nanos) -> {
-                var apply = new Flight.Apply();
+                var apply = new FlightEvents.Apply();
                 if (apply.isEnabled()) {
                     apply.index = index;
                     apply.commands = commands;
@@ -27,7 +27,7 @@ final class FlightObserver implements Observer {
                 }
             }
             case Event.BarrierPassed(var level, long nanos, boolean passed) -> {
-                var barrier = new Flight.Barrier();
+                var barrier = new FlightEvents.Barrier();
                 if (barrier.isEnabled()) {
                     barrier.consistency = level.toString();
                     barrier.passed = passed;
@@ -36,7 +36,7 @@ final class FlightObserver implements Observer {
                 }
             }
             case Event.SnapshotWritten(_, long index, long bytes, var took) -> {
-                var snapshot = new Flight.Snapshot();
+                var snapshot = new FlightEvents.Snapshot();
                 if (snapshot.isEnabled()) {
                     snapshot.index = index;
                     snapshot.bytes = bytes;

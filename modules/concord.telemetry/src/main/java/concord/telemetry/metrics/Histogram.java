@@ -13,7 +13,7 @@ final class Histogram {
     private final LongAdder sum = new LongAdder();
 
     /// @param perUnit recorded units per base unit. It is a divisor because multiplying by 1e-9
-    ///     would put rounding errors into the bucket labels
+    ///   would put rounding errors into the bucket labels
     /// @param bounds the inclusive upper bounds
     private Histogram(double perUnit, long... bounds) {
         this.perUnit = perUnit;

@@ -58,17 +58,17 @@ public final class MetricsProvider implements ObserverProvider {
     @Override
     public Observer open(Settings settings) {
         return settings.get(ENABLED)
-                ? new Shown(settings.get(HOST), settings.get(PORT), new Metrics())
+                ? new ServedMetrics(settings.get(HOST), settings.get(PORT), new Metrics())
                 : _ -> {};
     }
 
     /// Metrics with an endpoint that closes with the member.
-    private static final class Shown implements Observer {
+    private static final class ServedMetrics implements Observer {
         private final Metrics metrics;
         private final Optional<OperatorPage> elsewhere;
         private final Optional<MetricsPage> page;
 
-        Shown(String host, OptionalInt port, Metrics metrics) {
+        ServedMetrics(String host, OptionalInt port, Metrics metrics) {
             this.metrics = metrics;
             this.elsewhere = port.isPresent() ? Optional.empty() : Optional.of(metrics);
             this.page =

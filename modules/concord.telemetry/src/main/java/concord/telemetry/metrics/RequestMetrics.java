@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.LongAdder;
 /// Counts requests by route.
 final class RequestMetrics implements RequestObserver {
 
-    private record Answered(Entrance entrance, String method, String route, String status) {}
+    private record Labels(Entrance entrance, String method, String route, String status) {}
 
-    private final Map<Answered, LongAdder> answered = new ConcurrentHashMap<>();
+    private final Map<Labels, LongAdder> answered = new ConcurrentHashMap<>();
 
     @Override
     public Observation begin(Request request) {
         return status ->
                 answered.computeIfAbsent(
-                                new Answered(
+                                new Labels(
                                         request.entrance(),
                                         request.method(),
                                         request.route(),

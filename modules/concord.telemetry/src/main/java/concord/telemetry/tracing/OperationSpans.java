@@ -24,10 +24,10 @@ import java.util.HexFormat;
 /// a trace, a write may start one; a read never does, because a span costs many times as much as
 /// the read.
 ///
-/// @param coin samples writes outside a trace
+/// @param sampler samples writes outside a trace
 /// @param cluster the cluster name
 /// @param keys whether spans include keys
-record OperationSpans(Tracer tracer, Coin coin, String cluster, boolean keys)
+record OperationSpans(Tracer tracer, RatioSampler sampler, String cluster, boolean keys)
         implements OperationObserver {
 
     private static final AttributeKey<String> SYSTEM = AttributeKey.stringKey("db.system.name");
@@ -81,7 +81,7 @@ record OperationSpans(Tracer tracer, Coin coin, String cluster, boolean keys)
         return call.arrival().entrance() == Entrance.EMBEDDED
                 && !parent.isPresent()
                 && call.kind().nature() != Nature.READ
-                && coin.toss();
+                && sampler.toss();
     }
 
     /// Formats a key as text, or as hexadecimal if it is binary.

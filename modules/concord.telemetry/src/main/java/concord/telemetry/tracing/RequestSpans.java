@@ -15,9 +15,9 @@ import java.util.Set;
 /// Creates a server span per request, following the OpenTelemetry HTTP and RPC conventions. Spans
 /// use the route template as name and path, because the actual path contains the key.
 ///
-/// @param coin samples requests outside a trace
+/// @param sampler samples requests outside a trace
 /// @param scheme `http` or `https`
-record RequestSpans(Tracer tracer, Coin coin, String scheme) implements RequestObserver {
+record RequestSpans(Tracer tracer, RatioSampler sampler, String scheme) implements RequestObserver {
 
     private static final AttributeKey<String> METHOD =
             AttributeKey.stringKey("http.request.method");
@@ -51,7 +51,7 @@ record RequestSpans(Tracer tracer, Coin coin, String scheme) implements RequestO
     @Override
     public Observation begin(Request request) {
         TraceContext parent = request.trace();
-        if (parent.isPresent() ? !parent.isSampled() : !coin.toss()) {
+        if (parent.isPresent() ? !parent.isSampled() : !sampler.toss()) {
             return Observation.NONE;
         }
         boolean isRpc = request.entrance() == Arrival.Entrance.GRPC;

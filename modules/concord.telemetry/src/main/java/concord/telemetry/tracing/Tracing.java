@@ -42,12 +42,13 @@ final class Tracing implements Observer {
                         .addSpanProcessor(processor)
                         .build();
         Tracer tracer = provider.get("concord");
-        Coin coin = new Coin(Double.parseDouble(settings.get(TracingProvider.SAMPLING)));
-        this.requests = new RequestSpans(tracer, coin, scheme(settings));
+        RatioSampler sampler =
+                new RatioSampler(Double.parseDouble(settings.get(TracingProvider.SAMPLING)));
+        this.requests = new RequestSpans(tracer, sampler, scheme(settings));
         this.operations =
                 new OperationSpans(
                         tracer,
-                        coin,
+                        sampler,
                         settings.get(Settings.CLUSTER_NAME),
                         settings.get(TracingProvider.KEYS));
         this.steps = new StepSpans(tracer);

@@ -13,7 +13,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a recording holds.
+/// The events in a flight recording.
 class FlightTest {
 
     @TempDir private Path directory;

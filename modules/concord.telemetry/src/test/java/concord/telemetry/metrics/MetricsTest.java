@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is counted, under which names.
+/// Metric names and values.
 class MetricsTest {
 
     private static final int CALLS_A_SECOND = 5;
@@ -196,7 +196,7 @@ class MetricsTest {
         assertEquals(1, value(SLOWED));
     }
 
-    /// It may wait for others for as long as they are away: alerts have to see that.
+    /// A member may wait for its peers indefinitely, and alerts must see that.
     @Test
     void aMemberThatIsNotOpenYetIsNotReadyAndDoesNotLead() throws Exception {
         String page = scrape(new Metrics());

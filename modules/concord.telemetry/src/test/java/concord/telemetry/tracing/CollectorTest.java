@@ -6,7 +6,7 @@ import concord.core.Settings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// As the specification of OTLP's exporter has it, unless a setting says otherwise.
+/// The exporter follows the OTLP specification unless a setting overrides it.
 class CollectorTest {
 
     private static final String DEFAULT = "http://127.0.0.1:4318/v1/traces";

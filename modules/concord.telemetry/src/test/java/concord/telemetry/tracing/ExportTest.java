@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/// What leaves the process. That it is OTLP as its makers publish it, a test of the image says.
+/// Span export. A test of the image checks conformance to the published OTLP schema.
 class ExportTest {
 
     private record Post(String path, String type, String body) {}

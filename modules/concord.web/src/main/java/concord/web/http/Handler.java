@@ -7,6 +7,6 @@ public interface Handler {
     /// Returns the response to a request.
     ///
     /// @throws concord.core.ConcordException or [FailureException], which become error envelopes;
-    ///     any other exception is a bug
+    ///   any other exception is a bug
     Answer handle(Exchange exchange);
 }

@@ -63,40 +63,42 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
 
     @Override
     public ServerConnection connection(ConnectionContext context) {
-        var reception = new RequestTimeouts(headTimeout, bodyTimeout, context.dataWriter());
-        var requests = new OldRequests(context.dataReader(), reception);
+        var timeouts = new RequestTimeouts(headTimeout, bodyTimeout, context.dataWriter());
+        var requests = new Http10Reader(context.dataReader(), timeouts);
         var limited =
                 new WrappedContext(
-                        context, new Chunks(requests, chunkMaxBytes), context.dataWriter());
-        return new Connection(http1.connection(limited), context, reception);
+                        context,
+                        new ChunkedBodyReader(requests, chunkMaxBytes),
+                        context.dataWriter());
+        return new Connection(http1.connection(limited), context, timeouts);
     }
 
     private static final class Connection implements ServerConnection, InterruptableTask<Void> {
 
         private final ServerConnection http1;
-        private final RequestTimeouts reception;
+        private final RequestTimeouts timeouts;
         private final Drain drain;
         private final DataWriter writer;
         private volatile boolean closing;
 
-        Connection(ServerConnection http1, ConnectionContext context, RequestTimeouts reception) {
+        Connection(ServerConnection http1, ConnectionContext context, RequestTimeouts timeouts) {
             this.http1 = http1;
-            this.reception = reception;
+            this.timeouts = timeouts;
             this.drain = new Drain(context);
             this.writer = context.dataWriter();
         }
 
         @Override
         public void handle(Limit limit) throws InterruptedException {
-            for (Remainder rest = requests(limit); rest != null; rest = requests(limit)) {
+            for (DetachedResponse rest = requests(limit); rest != null; rest = requests(limit)) {
                 rest.run(writer);
             }
         }
 
         /// Serves requests until the connection closes or a response detaches from its request.
-        private @Nullable Remainder requests(Limit limit) throws InterruptedException {
+        private @Nullable DetachedResponse requests(Limit limit) throws InterruptedException {
             try {
-                ScopedValue.where(RequestTimeouts.CURRENT, reception).call(() -> serve(limit));
+                ScopedValue.where(RequestTimeouts.CURRENT, timeouts).call(() -> serve(limit));
             } catch (LiveAnswerException e) {
                 return e.rest();
             } catch (LastAnswerException | ServerConnectionException e) {
@@ -118,13 +120,13 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
 
         @Override
         public Duration idleTime() {
-            return reception.isLate() ? TOO_LONG : http1.idleTime();
+            return timeouts.isLate() ? TOO_LONG : http1.idleTime();
         }
 
         @Override
         public void close(boolean interrupt) {
             closing = true;
-            http1.close(interrupt || reception.isLate());
+            http1.close(interrupt || timeouts.isLate());
         }
 
         @Override

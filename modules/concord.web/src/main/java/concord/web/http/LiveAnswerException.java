@@ -7,15 +7,15 @@ final class LiveAnswerException extends CloseConnectionException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Remainder rest;
+    private final transient DetachedResponse rest;
 
-    LiveAnswerException(Remainder rest) {
+    LiveAnswerException(DetachedResponse rest) {
         super("the response continues as a detached stream");
         this.rest = rest;
     }
 
     /// Returns the rest of the response.
-    Remainder rest() {
+    DetachedResponse rest() {
         return rest;
     }
 }

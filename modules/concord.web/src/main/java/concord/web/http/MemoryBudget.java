@@ -51,7 +51,7 @@ public final class MemoryBudget {
         /// Reserves more bytes, unless the share is closed.
         ///
         /// @throws ConcordException.Overloaded if the budget is exhausted; the share is then
-        ///     unchanged
+        ///   unchanged
         public synchronized void take(long more) {
             if (!closed) {
                 MemoryBudget.this.take(more, bytes);

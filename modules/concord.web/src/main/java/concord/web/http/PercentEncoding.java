@@ -13,7 +13,7 @@ final class PercentEncoding {
     /// Decodes part of a request target to UTF-8 bytes.
     ///
     /// @throws IllegalArgumentException if the percent-encoding or the UTF-8 is invalid; the
-    ///     message locates the error
+    ///   message locates the error
     static byte[] decode(String raw) {
         if (isLiteral(raw)) {
             return raw.getBytes(StandardCharsets.ISO_8859_1);

@@ -21,7 +21,7 @@ public final class QueryParameters {
     /// Parses a raw query.
     ///
     /// @throws ConcordException.InvalidRequest if a name is repeated or not in `known`, or the
-    ///     encoding is invalid
+    ///   encoding is invalid
     static QueryParameters parse(String raw, Set<String> known) {
         if (raw.isEmpty()) {
             return new QueryParameters(Map.of());

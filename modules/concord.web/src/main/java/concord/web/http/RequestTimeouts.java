@@ -59,18 +59,18 @@ final class RequestTimeouts {
     /// Times the transfer of a body until the result is closed.
     ///
     /// @param timeout the limit on an HTTP/2 stream, which shares its connection
-    static Passage body(Duration timeout) {
+    static TimedTransfer body(Duration timeout) {
         if (!CURRENT.isBound()) {
-            return new StreamPassage(timeout);
+            return new Http2Transfer(timeout);
         }
-        RequestTimeouts reception = CURRENT.get();
-        reception.bodyDeadlineNanos = in(reception.bodyTimeout);
-        return () -> reception.bodyDeadlineNanos = NOTHING;
+        RequestTimeouts timeouts = CURRENT.get();
+        timeouts.bodyDeadlineNanos = in(timeouts.bodyTimeout);
+        return () -> timeouts.bodyDeadlineNanos = NOTHING;
     }
 
     /// A body transfer in progress.
     @FunctionalInterface
-    interface Passage extends AutoCloseable {
+    interface TimedTransfer extends AutoCloseable {
         @Override
         void close();
     }
@@ -92,8 +92,8 @@ final class RequestTimeouts {
 
         @Override
         public void prologue(ConnectionContext context, HttpPrologue prologue) {
-            RequestTimeouts reception = CURRENT.get();
-            reception.headDeadlineNanos = in(reception.headTimeout);
+            RequestTimeouts timeouts = CURRENT.get();
+            timeouts.headDeadlineNanos = in(timeouts.headTimeout);
         }
 
         @Override

@@ -99,22 +99,22 @@ public final class Routes {
     ///
     /// @throws CloseConnectionException if the connection must close after the response
     public void handle(ServerRequest request, ServerResponse response) {
-        Sight sight = new Sight();
+        ObservedRequest observed = new ObservedRequest();
         boolean goesOn = false;
         try {
-            handle(request, response, sight);
+            handle(request, response, observed);
         } catch (LiveAnswerException e) {
             goesOn = true;
             String method = request.prologue().method().text();
             e.rest()
                     .whenEnded(failure -> {
                         failure.ifPresent(why -> logBroken(method, why));
-                        sight.ended();
+                        observed.ended();
                     });
             throw e;
         } finally {
             if (!goesOn) {
-                sight.ended();
+                observed.ended();
             }
         }
         if (!request.content().consumed()) {
@@ -136,7 +136,7 @@ public final class Routes {
     }
 
     /// Observes a request from the moment its route is known.
-    private final class Sight {
+    private final class ObservedRequest {
 
         private Observation observation = Observation.NONE;
         private Status status = Status.INTERNAL_SERVER_ERROR_500;
@@ -162,12 +162,12 @@ public final class Routes {
         }
     }
 
-    private void handle(ServerRequest request, ServerResponse response, Sight sight) {
-        Aim aim = aim(request);
-        TraceContext trace = sight.begin(request, aim.route());
+    private void handle(ServerRequest request, ServerResponse response, ObservedRequest observed) {
+        RouteMatch matched = matchRoute(request);
+        TraceContext trace = observed.begin(request, matched.route());
         CurrentRequest current = new CurrentRequest(RequestId.of(request.headers()), trace);
         try (MemoryBudget.Share held = room.share()) {
-            var _ = current.during(() -> answer(request, response, sight, aim, held));
+            var _ = current.during(() -> answer(request, response, observed, matched, held));
         }
     }
 
@@ -177,12 +177,12 @@ public final class Routes {
     private Answer answer(
             ServerRequest request,
             ServerResponse response,
-            Sight sight,
-            Aim aim,
+            ObservedRequest observed,
+            RouteMatch matched,
             MemoryBudget.Share held) {
         String id = CurrentRequest.get().id();
-        Answer answer = live.noted(answer(request, sight, aim, held));
-        sight.status = answer.status();
+        Answer answer = live.noted(answer(request, observed, matched, held));
+        observed.status = answer.status();
         response.header(RequestId.HEADER, id);
         boolean unread = !request.content().consumed();
         if (isHttp2(request)) {
@@ -211,7 +211,7 @@ public final class Routes {
 
     /// Applies the body timeout to a response that holds budgeted memory, so that a stalled client
     /// cannot keep that memory from others.
-    private RequestTimeouts.Passage onItsWay(MemoryBudget.Share held) {
+    private RequestTimeouts.TimedTransfer onItsWay(MemoryBudget.Share held) {
         return held.isEmpty() ? () -> {} : RequestTimeouts.body(bodyTimeout);
     }
 
@@ -232,9 +232,13 @@ public final class Routes {
                 || request.headers().contentLength().orElse(0) > bodyMaxBytes;
     }
 
-    private Answer answer(ServerRequest request, Sight sight, Aim aim, MemoryBudget.Share held) {
+    private Answer answer(
+            ServerRequest request,
+            ObservedRequest observed,
+            RouteMatch matched,
+            MemoryBudget.Share held) {
         try {
-            return aim.work().apply(held);
+            return matched.work().apply(held);
         } catch (FailureException e) {
             return e.failure().answer();
         } catch (ConcordException e) {
@@ -243,10 +247,10 @@ public final class Routes {
             }
             return Failure.of(e).answer();
         } catch (DataReader.InsufficientDataAvailableException e) {
-            sight.status = Status.BAD_REQUEST_400; // for observers only
+            observed.status = Status.BAD_REQUEST_400; // for observers only
             throw new CloseConnectionException("the client disconnected during the request", e);
         } catch (CloseConnectionException e) {
-            sight.status = Status.BAD_REQUEST_400;
+            observed.status = Status.BAD_REQUEST_400;
             throw e; // Helidon's own
         } catch (RequestException e) {
             // The body is malformed or too large, so the start of the next request is unknown.
@@ -261,17 +265,17 @@ public final class Routes {
     ///
     /// @param route the route name for observers; empty if none matched
     /// @param work produces the response and may reserve memory for it
-    private record Aim(String route, Function<MemoryBudget.Share, Answer> work) {}
+    private record RouteMatch(String route, Function<MemoryBudget.Share, Answer> work) {}
 
-    private static Aim refusal(String route, RuntimeException why) {
-        return new Aim(
+    private static RouteMatch refusal(String route, RuntimeException why) {
+        return new RouteMatch(
                 route,
                 _ -> {
                     throw why;
                 });
     }
 
-    private Aim aim(ServerRequest request) {
+    private RouteMatch matchRoute(ServerRequest request) {
         HttpPrologue prologue = request.prologue();
         int exceeded = Crowd.exceeded();
         boolean isAlwaysServed =
@@ -291,7 +295,7 @@ public final class Routes {
             if (parameter.isPresent()) {
                 String name = route.path().toString();
                 if (route.answers(prologue.method())) {
-                    return new Aim(name, held -> run(route, parameter.get(), request, held));
+                    return new RouteMatch(name, held -> run(route, parameter.get(), request, held));
                 }
                 if (route.path().isSubResource() && !answers(route.path(), prologue.method())) {
                     // Do not fall back to the catch-all route: `PUT …/ttl` would set a key that

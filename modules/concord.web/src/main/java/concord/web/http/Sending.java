@@ -95,7 +95,7 @@ final class Sending {
             write(body.source(), _ -> {}, OutputStream::nullOutputStream, () -> {});
             throw new CloseConnectionException("the client disconnected before the response", e);
         }
-        throw new LiveAnswerException(new Remainder(body, isLast));
+        throw new LiveAnswerException(new DetachedResponse(body, isLast));
     }
 
     private void send(Body.Streamed body, boolean head) {
@@ -104,7 +104,7 @@ final class Sending {
             write(
                     body.source(),
                     body.writer(),
-                    () -> new Unchunked(response, connection),
+                    () -> new CloseDelimitedOutput(response, connection),
                     () -> {});
             return;
         }
@@ -123,11 +123,11 @@ final class Sending {
     ///
     /// @param source always closed
     /// @throws CloseConnectionException if the client has disconnected; a [BrokenOffException] if
-    ///     producing the body failed
+    ///   producing the body failed
     static void write(
             AutoCloseable source, Body.Writer writer, Supplier<OutputStream> to, Runnable end) {
         try (AutoCloseable _ = source) {
-            OutputStream out = new Gathered(to.get(), SMALL_BYTES);
+            OutputStream out = new LazyBufferedOutput(to.get(), SMALL_BYTES);
             writer.write(out);
             out.close();
             end.run();
@@ -149,7 +149,7 @@ final class Sending {
             return pieces;
         }
         try {
-            return new GZIPOutputStream(new Gathered(pieces, SMALL_BYTES), 8 << 10, true);
+            return new GZIPOutputStream(new LazyBufferedOutput(pieces, SMALL_BYTES), 8 << 10, true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

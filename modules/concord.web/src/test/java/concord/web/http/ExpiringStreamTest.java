@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Streams that hold their revision while a client takes what they bring.
+/// Streams that pin their revision while a client reads them.
 class ExpiringStreamTest {
 
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -33,7 +33,7 @@ class ExpiringStreamTest {
         }
     }
 
-    /// The end is told to whoever observes the store, and he may take long.
+    /// Closing notifies the store's observers, which may be slow.
     @Test
     void hold_up_no_other_deadline_of_the_process() throws Exception {
         CountDownLatch closing = new CountDownLatch(1);

@@ -113,7 +113,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
     @Override
     public ServerConnection connection(ConnectionContext context) {
         var streams = new Streams();
-        var writes = new GatheredWrites(context.dataWriter(), streams::sent);
+        var writes = new CoalescingWriter(context.dataWriter(), streams::sent);
         var frames = new ReceivedFrames(context.dataReader(), writes, streams, headersMaxBytes);
         ConnectionContext wrapped =
                 new WrappedContext(context, frames.reader(), new PlainHeaders(writes));
@@ -165,7 +165,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         private final ServerConnection http2;
         private final ConnectionContext context;
         private final Streams streams;
-        private final GatheredWrites writes;
+        private final CoalescingWriter writes;
         private final Lock room = new ReentrantLock();
         private final Set<LiveStream> calls = ConcurrentHashMap.newKeySet();
         private volatile boolean ended;
@@ -174,7 +174,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 ServerConnection http2,
                 ConnectionContext context,
                 Streams streams,
-                GatheredWrites writes) {
+                CoalescingWriter writes) {
             this.http2 = http2;
             this.context = context;
             this.streams = streams;
@@ -254,7 +254,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         /// Helidon polls this every few seconds, so it also checks the calls for timeouts.
         @Override
         public Duration idleTime() {
-            calls.forEach(LiveStream::look);
+            calls.forEach(LiveStream::checkTimeout);
             return streams.areAnswered() ? http2.idleTime() : Duration.ZERO;
         }
 

@@ -86,7 +86,7 @@ final class GrpcStream implements LiveStream {
     }
 
     @Override
-    public void look() {
+    public void checkTimeout() {
         long deadline = messageDeadlineNanos;
         if (deadline != NOTHING && System.nanoTime() - deadline > 0) {
             messageDeadlineNanos = NOTHING;

@@ -12,7 +12,7 @@ sealed interface LiveStream extends SubProtocolHandler permits GrpcStream, Refus
     void stop();
 
     /// Fails the call if a message is overdue. Called periodically.
-    void look();
+    void checkTimeout();
 
     /// Whether the call has finished.
     boolean isFinished();

@@ -103,7 +103,7 @@ final class Outgoing {
     /// Completes the call successfully.
     ///
     /// @param last the response of a unary call; written together with headers and trailers if the
-    ///     window allows
+    ///   window allows
     void success(byte @Nullable [] last, Call call) {
         if (last == null) {
             write(frames(0).success());

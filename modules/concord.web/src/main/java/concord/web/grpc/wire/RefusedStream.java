@@ -48,7 +48,7 @@ final class RefusedStream implements LiveStream {
     }
 
     @Override
-    public void look() {
+    public void checkTimeout() {
         // holds no resources
     }
 

@@ -13,12 +13,12 @@ import java.util.List;
 
 /// Fails fast if no server is running. The client alone would retry until its timeout, since a
 /// cluster may be electing a leader.
-final class Listening {
+final class ReachabilityCheck {
 
     private static final int PATIENCE_MILLIS = 1000;
     private static final int DEFAULT_PORT = 4000;
 
-    private Listening() {}
+    private ReachabilityCheck() {}
 
     /// Checks that an endpoint accepts connections. Inconclusive cases are left to the client.
     ///

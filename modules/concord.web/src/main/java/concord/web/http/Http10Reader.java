@@ -9,28 +9,28 @@ import java.util.Arrays;
 /// without a `Host` header.
 ///
 /// An HTTP/1.0 request must be the only one on its connection.
-final class OldRequests extends RelayedReader {
+final class Http10Reader extends ForwardingReader {
 
     private static final byte[] OLD = " HTTP/1.0".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] HOST = "Host: localhost\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final String HOST_NAME = "Host";
 
-    private final RequestTimeouts reception;
+    private final RequestTimeouts timeouts;
     private boolean begun;
     private boolean isHostMissing;
 
     /// @param reader reads the connection
-    /// @param reception notified of an HTTP/1.0 request
-    OldRequests(DataReader reader, RequestTimeouts reception) {
+    /// @param timeouts notified of an HTTP/1.0 request
+    Http10Reader(DataReader reader, RequestTimeouts timeouts) {
         super(reader);
-        this.reception = reception;
+        this.timeouts = timeouts;
     }
 
     /// Between requests, this searches for the request line.
     @Override
     public int findNewLine(int max) {
         int end = super.findNewLine(max);
-        if (end == 0 && reception.isBetweenRequests()) {
+        if (end == 0 && timeouts.isBetweenRequests()) {
             reader.skip(2);
             return super.findNewLine(max);
         }
@@ -46,7 +46,7 @@ final class OldRequests extends RelayedReader {
             int version = length - OLD.length;
             if (version > 0 && Arrays.equals(bytes, version, length, OLD, 0, OLD.length)) {
                 bytes[length - 1] = '1';
-                reception.old();
+                timeouts.old();
                 isHostMissing = true;
             }
         }

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 /// @param settings the effective settings
 /// @param known all settings
 /// @param file resolves paths against the working directory
-record Configured(Settings settings, List<Setting<?>> known, UnaryOperator<Path> file) {
+record MemberConfiguration(Settings settings, List<Setting<?>> known, UnaryOperator<Path> file) {
 
     /// Returns the value of a setting, or empty if no linked module defines it.
     <T> Optional<T> get(String name, Class<T> type) {

@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 
 /// A response stream with back-pressure. The next message is requested only when the previous one
 /// is consumed, so a slow reader slows the server instead of filling a buffer.
-final class Incoming<R> implements AutoCloseable {
+final class ResponseStream<R> implements AutoCloseable {
 
     private final BlockingClientCall<?, R> call;
     private final AtomicReference<Metadata> trailers;
     private @Nullable R first;
 
-    private Incoming(BlockingClientCall<?, R> call, AtomicReference<Metadata> trailers) {
+    private ResponseStream(BlockingClientCall<?, R> call, AtomicReference<Metadata> trailers) {
         this.call = call;
         this.trailers = trailers;
     }
 
     /// Starts a call without blocking.
-    static <Q, R> Incoming<R> of(
+    static <Q, R> ResponseStream<R> of(
             Channel channel, MethodDescriptor<Q, R> method, CallOptions options, Q request) {
         // The call does not retain its trailers.
         var trailers = new AtomicReference<Metadata>();
@@ -44,7 +44,7 @@ final class Incoming<R> implements AutoCloseable {
                         channel,
                         MetadataUtils.newCaptureMetadataInterceptor(
                                 new AtomicReference<>(), trailers));
-        return new Incoming<>(
+        return new ResponseStream<>(
                 ClientCalls.blockingV2ServerStreamingCall(noting, method, options, request),
                 trailers);
     }
@@ -89,7 +89,7 @@ final class Incoming<R> implements AutoCloseable {
     /// Waits for the next response; returns empty at the end of the stream.
     ///
     /// @throws StatusRuntimeException if the call fails or the thread is interrupted; the interrupt
-    ///     status is preserved
+    ///   status is preserved
     /// @throws TimeoutException if no response arrives in time
     Optional<R> next(long patienceNanos) throws TimeoutException {
         @Nullable R early = first;

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class GatheredWritesTest {
+class CoalescingWriterTest {
 
     /// A socket that takes a write when it is let.
     private static final class Socket implements DataWriter {
@@ -54,7 +54,7 @@ class GatheredWritesTest {
     }
 
     private final Socket socket = new Socket();
-    private final GatheredWrites writes = new GatheredWrites(socket, (_, _, _) -> {});
+    private final CoalescingWriter writes = new CoalescingWriter(socket, (_, _, _) -> {});
 
     private static BufferData text(String text) {
         return BufferData.create(text.getBytes(StandardCharsets.US_ASCII));
@@ -87,7 +87,7 @@ class GatheredWritesTest {
     void who_writes_waits_for_room() throws Exception {
         writes.writeNow(text("a"));
         awaitBegun(1);
-        writes.writeNow(BufferData.create(new byte[GatheredWrites.ROOM_BYTES]));
+        writes.writeNow(BufferData.create(new byte[CoalescingWriter.ROOM_BYTES]));
         CountDownLatch done = new CountDownLatch(1);
         Thread more =
                 Thread.ofVirtual()
@@ -100,7 +100,7 @@ class GatheredWritesTest {
         socket.let.release(3);
         more.join();
         writes.close();
-        assertEquals(GatheredWrites.ROOM_BYTES + 2, socket.taken.size());
+        assertEquals(CoalescingWriter.ROOM_BYTES + 2, socket.taken.size());
     }
 
     @Test

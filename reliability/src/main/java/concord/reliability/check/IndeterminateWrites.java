@@ -15,11 +15,11 @@ import java.util.Optional;
 ///
 /// This masks no bugs: an applied write that no watcher saw appears as an unexplained value, and a
 /// watched write that was not applied appears as lost.
-public final class Fates {
+public final class IndeterminateWrites {
 
     private record Heard(long revision, long time) {}
 
-    private Fates() {}
+    private IndeterminateWrites() {}
 
     /// Returns the calls that completed or took effect; the latter complete when a watcher saw
     /// them. Deletes write no value and are left unchanged.

@@ -11,9 +11,9 @@ import jdk.jfr.Timespan;
 
 /// The Flight Recorder event types. Each event is created after its activity has finished, so the
 /// elapsed time is a field rather than the event's own duration.
-final class Flight {
+final class FlightEvents {
 
-    private Flight() {}
+    private FlightEvents() {}
 
     /// Proposals of this member were committed.
     @Name("concord.Commit")

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Entries as rows of a table, and back.
-class CellsTest {
+class CsvCellsTest {
 
     private static final String TRICKY = "=+-@'\"\t\r\n,; ;a1{[]}ä€";
 
@@ -40,7 +40,8 @@ class CellsTest {
 
     private static void comesBack(Key key, Value value) throws Exception {
         Entry entry = entry(key, value);
-        ImportedLine read = read(Cells.row(Cells.COLUMNS) + "\n" + Cells.row(entry) + "\n");
+        ImportedLine read =
+                read(CsvCells.row(CsvCells.COLUMNS) + "\n" + CsvCells.row(entry) + "\n");
 
         assertEquals(key, read.key());
         assertEquals(value, read.value());
@@ -75,8 +76,8 @@ class CellsTest {
                 "{\"a\":1}|{\"a\":1}",
             })
     void a_cell_is_what_put_takes(String json, String cell) {
-        assertEquals(cell, Cells.of(Value.json(json)));
-        assertEquals(Value.json(json), Cells.value(cell));
+        assertEquals(cell, CsvCells.of(Value.json(json)));
+        assertEquals(Value.json(json), CsvCells.value(cell));
     }
 
     @ParameterizedTest

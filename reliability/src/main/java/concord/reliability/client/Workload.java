@@ -10,14 +10,14 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGenerator.SplittableGenerator;
 
 /// All clients of a period.
-public final class Crowd {
+public final class Workload {
 
     private static final int CALLERS_PER_MEMBER = 3;
     private static final int FOLLOWERS = 3;
 
     private final List<Caller> callers = new ArrayList<>();
-    private final List<Mourner> mourners = new ArrayList<>();
-    private final List<Follower> followers = new ArrayList<>();
+    private final List<ExpiryClient> mourners = new ArrayList<>();
+    private final List<WatchClient> followers = new ArrayList<>();
     private final List<Thread> asking = new ArrayList<>();
     private final List<Thread> watching = new ArrayList<>();
 
@@ -25,7 +25,7 @@ public final class Crowd {
     ///
     /// @param prefix the common key prefix
     /// @param from the start revision of the watches
-    public Crowd(
+    public Workload(
             String prefix,
             long from,
             List<Machine> machines,
@@ -34,7 +34,7 @@ public final class Crowd {
             SplittableGenerator random) {
         long begin = System.nanoTime();
         for (int i = 0; i < FOLLOWERS; i++) {
-            followers.add(new Follower("w" + i, prefix, from, machines, tally, random.split()));
+            followers.add(new WatchClient("w" + i, prefix, from, machines, tally, random.split()));
         }
         for (Machine machine : machines) {
             for (int i = 0; i < CALLERS_PER_MEMBER; i++) {
@@ -43,7 +43,7 @@ public final class Crowd {
                 callers.add(
                         new Caller(
                                 name,
-                                new Line(machines, machine, own),
+                                new ReconnectingClient(machines, machine, own),
                                 i == 0,
                                 new Mix(prefix, name, own, begin),
                                 recording,
@@ -51,8 +51,9 @@ public final class Crowd {
                                 own));
             }
             RandomGenerator own = random.split();
-            Line line = new Line(machines, machine, own);
-            mourners.add(new Mourner("m" + mourners.size(), prefix, line, recording, tally, own));
+            ReconnectingClient line = new ReconnectingClient(machines, machine, own);
+            mourners.add(
+                    new ExpiryClient("m" + mourners.size(), prefix, line, recording, tally, own));
         }
         followers.forEach(follower -> watching.add(Thread.startVirtualThread(follower)));
         callers.forEach(caller -> asking.add(Thread.startVirtualThread(caller)));
@@ -62,7 +63,7 @@ public final class Crowd {
     /// Stops the callers and waits for their current calls.
     public void stopAsking() {
         callers.forEach(Caller::stop);
-        mourners.forEach(Mourner::stop);
+        mourners.forEach(ExpiryClient::stop);
         join(asking);
     }
 
@@ -75,9 +76,9 @@ public final class Crowd {
     ///
     /// @return the events they received
     public List<Stream> stopWatching() {
-        followers.forEach(Follower::stop);
+        followers.forEach(WatchClient::stop);
         join(watching);
-        return followers.stream().map(Follower::stream).toList();
+        return followers.stream().map(WatchClient::stream).toList();
     }
 
     private static void join(List<Thread> threads) {

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /// Times a body transfer on an HTTP/2 stream. The connection is shared, so a timeout interrupts the
 /// transferring thread instead of closing it. Helidon mistakes the interrupt for the end of the
 /// request body, so [#close] reports the timeout.
-final class StreamPassage implements RequestTimeouts.Passage {
+final class Http2Transfer implements RequestTimeouts.TimedTransfer {
 
     private final Thread worker = Thread.currentThread();
     private final CompletableFuture<Boolean> late = new CompletableFuture<>();
@@ -16,7 +16,7 @@ final class StreamPassage implements RequestTimeouts.Passage {
     private boolean interrupted;
 
     /// @param timeout how long the body may take
-    StreamPassage(Duration timeout) {
+    Http2Transfer(Duration timeout) {
         var _ =
                 late.completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS)
                         .thenAccept(isLate -> {

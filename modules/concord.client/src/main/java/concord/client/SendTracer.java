@@ -6,7 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 
 /// Records whether an attempt was sent. An attempt that reached no server had no effect.
-final class Sent extends ClientStreamTracer.Factory {
+final class SendTracer extends ClientStreamTracer.Factory {
 
     private volatile boolean begun;
     private volatile boolean out;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// Converts between entries and CSV cells. As with `put`, a value is JSON or else a string.
 ///
 /// Text that a spreadsheet would evaluate as a formula is prefixed with `'`, which import removes.
-final class Cells {
+final class CsvCells {
 
     static final List<String> COLUMNS =
             List.of("key", "value", "expires_at", "encoding", "key_encoding");
@@ -23,7 +23,7 @@ final class Cells {
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r].*", Pattern.DOTALL);
     private static final String BASE64 = "base64";
 
-    private Cells() {}
+    private CsvCells() {}
 
     /// Formats an entry as a CSV row, without a line terminator.
     static String row(Entry entry) throws IOException {
@@ -32,7 +32,7 @@ final class Cells {
         return row(
                 List.of(
                         key.text()
-                                .map(Cells::shown)
+                                .map(CsvCells::shown)
                                 .orElseGet(() -> Base64.getEncoder().encodeToString(key.bytes())),
                         value.isJson()
                                 ? of(value)

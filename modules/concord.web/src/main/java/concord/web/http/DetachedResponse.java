@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 ///
 /// Detaching frees the request headers and the forty stack frames between connection and route.
 /// They would double the memory of an idle watch, and there can be thousands.
-final class Remainder {
+final class DetachedResponse {
 
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final byte[] END = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -25,7 +25,7 @@ final class Remainder {
     private Consumer<Optional<Exception>> ended = _ -> {};
 
     /// @param isLast whether the connection closes afterwards
-    Remainder(Body.Live body, boolean isLast) {
+    DetachedResponse(Body.Live body, boolean isLast) {
         this.body = body;
         this.isLast = isLast;
     }
@@ -45,7 +45,7 @@ final class Remainder {
             Sending.write(
                     body.source(),
                     body.writer(),
-                    () -> new Chunks(writer),
+                    () -> new ChunkedOutput(writer),
                     () -> writer.writeNow(BufferData.create(END)));
         } catch (BrokenOffException e) {
             failure = Optional.of(e);
@@ -64,11 +64,11 @@ final class Remainder {
     }
 
     /// Writes each piece as a chunk.
-    private static final class Chunks extends OutputStream {
+    private static final class ChunkedOutput extends OutputStream {
 
         private final DataWriter writer;
 
-        Chunks(DataWriter writer) {
+        ChunkedOutput(DataWriter writer) {
             this.writer = writer;
         }
 

@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 
 /// Sends a close-delimited response to an HTTP/1.0 client. Helidon supports only chunked encoding
 /// for bodies of unknown length.
-final class Unchunked extends OutputStream {
+final class CloseDelimitedOutput extends OutputStream {
 
     private final DataWriter connection;
 
     /// Sends the status and the headers.
-    Unchunked(ServerResponse response, DataWriter connection) {
+    CloseDelimitedOutput(ServerResponse response, DataWriter connection) {
         this.connection = connection;
         response.header(HeaderValues.create(HeaderNames.DATE, DateTime.rfc1123String()));
         BufferData head = BufferData.growing(512);

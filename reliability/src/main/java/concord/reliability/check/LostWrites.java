@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 
 /// Checks that no acknowledged write is lost: each key ends at the written revision or a later one,
 /// unless it may have been deleted.
-public final class Kept {
+public final class LostWrites {
 
     private static final int SHOWN = 3;
 
-    private Kept() {}
+    private LostWrites() {}
 
     /// Checks all acknowledged writes.
     ///

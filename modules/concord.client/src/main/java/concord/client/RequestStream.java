@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// A client-streaming call with flow control.
-final class Outgoing {
+final class RequestStream {
 
-    private Outgoing() {}
+    private RequestStream() {}
 
     /// Accepts request messages.
     @FunctionalInterface

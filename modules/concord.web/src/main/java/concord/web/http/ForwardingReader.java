@@ -7,13 +7,13 @@ import io.helidon.common.buffers.LazyString;
 import java.nio.charset.Charset;
 
 /// A reader that forwards to another.
-abstract class RelayedReader extends DataReader {
+abstract class ForwardingReader extends DataReader {
 
     /// The delegate, which subclasses may replace.
     DataReader reader;
 
     @SuppressWarnings("removal") // the only way to subclass DataReader
-    RelayedReader(DataReader reader) {
+    ForwardingReader(DataReader reader) {
         super(() -> {
             throw new IllegalStateException("this reader only delegates");
         });

@@ -6,14 +6,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// Shows the elapsed seconds on a terminal during a server operation of unknown length.
-final class Waiting implements AutoCloseable {
+final class ElapsedTimeDisplay implements AutoCloseable {
 
     private static final Duration STEP = Duration.ofMillis(200);
 
     private final Progress progress;
     private final ExecutorService clock = Executors.newVirtualThreadPerTaskExecutor();
 
-    Waiting(Terminal terminal, String what) {
+    ElapsedTimeDisplay(Terminal terminal, String what) {
         long start = System.nanoTime();
         progress = new Progress(terminal, what + ", seconds", 0);
         if (terminal.errIsScreen()) {

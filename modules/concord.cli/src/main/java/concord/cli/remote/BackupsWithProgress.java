@@ -21,12 +21,12 @@ import java.util.function.Supplier;
 ///
 /// @param backups the delegate
 /// @param terminal shows the progress
-record ShownBackups(Backups backups, Terminal terminal) implements Backups {
+record BackupsWithProgress(Backups backups, Terminal terminal) implements Backups {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
     private <T> T waiting(String what, Supplier<T> work) {
-        try (Waiting _ = new Waiting(terminal, what)) {
+        try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal, what)) {
             return work.get();
         }
     }

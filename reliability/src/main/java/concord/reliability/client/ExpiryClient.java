@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A client that puts keys with a TTL and polls them through any member.
-final class Mourner implements Runnable {
+final class ExpiryClient implements Runnable {
 
     private static final int REMEMBERED = 24;
     private static final long LONGEST_PAUSE_NANOS = 60_000_000;
@@ -22,17 +22,17 @@ final class Mourner implements Runnable {
 
     private final String name;
     private final String prefix;
-    private final Line line;
+    private final ReconnectingClient line;
     private final Recording recording;
     private final Tally tally;
     private final RandomGenerator random;
     private final List<String> keys = new ArrayList<>();
     private volatile boolean stopped;
 
-    Mourner(
+    ExpiryClient(
             String name,
             String prefix,
-            Line line,
+            ReconnectingClient line,
             Recording recording,
             Tally tally,
             RandomGenerator random) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param error the uncertainty of that offset
 /// @param status the member's status; empty if the request was refused
 /// @param refusal the reason for the refusal
-record Answered(
+record ProbeResult(
         String endpoint,
         Duration ahead,
         Duration error,

@@ -14,7 +14,7 @@ import java.util.Set;
 ///
 /// @param pid the process id
 /// @param name the command name
-record Holder(long pid, String name) {
+record PortOwner(long pid, String name) {
 
     private static final Path PROC = Path.of("/proc");
     private static final String LISTENS = "0A";
@@ -23,7 +23,7 @@ record Holder(long pid, String name) {
     private static final int INODE = 9;
 
     /// Finds the process that listens on a port. Other users' processes are not visible.
-    static Optional<Holder> of(int port) {
+    static Optional<PortOwner> of(int port) {
         Set<String> sockets = new HashSet<>();
         for (String table : List.of("tcp", "tcp6")) {
             sockets.addAll(listening(PROC.resolve("net").resolve(table), port));
@@ -35,7 +35,7 @@ record Holder(long pid, String name) {
             for (Path process : processes) {
                 if (has(process, sockets)) {
                     return Optional.of(
-                            new Holder(
+                            new PortOwner(
                                     Long.parseLong(String.valueOf(process.getFileName())),
                                     name(process)));
                 }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to one member that reconnects after a failure.
-final class Line implements AutoCloseable {
+final class ReconnectingClient implements AutoCloseable {
 
     private static final int PATIENCE_MILLIS = 4_000;
 
@@ -18,7 +18,7 @@ final class Line implements AutoCloseable {
     private Machine machine;
     private @Nullable Connection connection;
 
-    Line(List<Machine> machines, Machine first, RandomGenerator random) {
+    ReconnectingClient(List<Machine> machines, Machine first, RandomGenerator random) {
         this.machines = machines;
         this.machine = first;
         this.random = random;

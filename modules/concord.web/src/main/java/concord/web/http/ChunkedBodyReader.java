@@ -12,7 +12,7 @@ import io.helidon.http.Status;
 /// Helidon rejects extensions and trailers. It also buffers a whole chunk and has only one total
 /// body limit for all routes. Streamed bodies may exceed that, so each route enforces its own limit
 /// ([Exchange]), and this class bounds the chunk size.
-final class Chunks extends RelayedReader {
+final class ChunkedBodyReader extends ForwardingReader {
 
     private static final int LINE_MAX_BYTES = 4 << 10;
     private static final int TRAILERS_MAX = 64;
@@ -23,7 +23,7 @@ final class Chunks extends RelayedReader {
 
     /// @param reader reads the connection
     /// @param chunkMaxBytes the largest chunk
-    Chunks(DataReader reader, int chunkMaxBytes) {
+    ChunkedBodyReader(DataReader reader, int chunkMaxBytes) {
         super(reader);
         this.chunkMaxBytes = chunkMaxBytes;
     }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Detects incompatible libraries. An application's versions can shadow the client's on the class
 /// path, and a mismatched protobuf would make calls hang.
-final class Libraries {
+final class LibraryCheck {
 
-    private Libraries() {}
+    private LibraryCheck() {}
 
     /// Checks that a message survives serialization and parsing.
     ///

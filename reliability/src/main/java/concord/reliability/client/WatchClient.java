@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 
 /// A client that watches a prefix. On failure, and sometimes at random, it switches to another
 /// member and resumes after the last revision received.
-final class Follower implements Runnable {
+final class WatchClient implements Runnable {
 
     private static final int PATIENCE_MILLIS = 3_000;
     private static final long PAUSE_NANOS = 200_000_000;
@@ -34,7 +34,7 @@ final class Follower implements Runnable {
     private volatile boolean stopped;
 
     /// @param from the revision to begin with
-    Follower(
+    WatchClient(
             String name,
             String prefix,
             long from,

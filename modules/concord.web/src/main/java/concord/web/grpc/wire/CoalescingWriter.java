@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Writers block while more than [#ROOM_BYTES] are pending, so a slow client costs at most twice
 /// that. After a write fails, all later writes fail.
-final class GatheredWrites implements WholeWriter {
+final class CoalescingWriter implements WholeWriter {
 
     static final int ROOM_BYTES = 128 << 10;
 
     /// Inspects and may modify outgoing bytes.
-    interface Look {
+    interface Inspector {
 
         /// Called before the bytes are written.
         ///
@@ -33,7 +33,7 @@ final class GatheredWrites implements WholeWriter {
     private static final long CLOSE_MILLIS = 1_000;
 
     private final DataWriter socket;
-    private final Look look;
+    private final Inspector inspector;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
     private final Condition room = lock.newCondition();
@@ -51,10 +51,10 @@ final class GatheredWrites implements WholeWriter {
     private @Nullable RuntimeException failure;
 
     /// @param socket receives the writes sequentially
-    /// @param look inspects every write
-    GatheredWrites(DataWriter socket, Look look) {
+    /// @param inspector inspects every write
+    CoalescingWriter(DataWriter socket, Inspector inspector) {
         this.socket = socket;
-        this.look = look;
+        this.inspector = inspector;
     }
 
     private void send() {
@@ -119,7 +119,7 @@ final class GatheredWrites implements WholeWriter {
             }
             int from = length;
             length += buffer.read(gathered, from, more);
-            look.at(gathered, from, length);
+            inspector.at(gathered, from, length);
             if (sender == null) {
                 sender = Thread.ofVirtual().name("concord-writes").start(this::send);
             } else if (waiting) {

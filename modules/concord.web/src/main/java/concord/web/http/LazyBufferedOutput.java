@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /// Buffers small writes and releases the buffer on every flush, because thousands of watches may be
 /// idle for hours.
-final class Gathered extends OutputStream {
+final class LazyBufferedOutput extends OutputStream {
 
     private static final byte[] NOTHING = {};
     private static final int FIRST_BYTES = 1 << 10;
@@ -18,7 +18,7 @@ final class Gathered extends OutputStream {
 
     /// @param out the underlying stream
     /// @param maxBytes the maximum buffer size; larger writes bypass the buffer
-    Gathered(OutputStream out, int maxBytes) {
+    LazyBufferedOutput(OutputStream out, int maxBytes) {
         this.out = out;
         this.maxBytes = maxBytes;
     }
