@@ -1,11 +1,11 @@
 package concord.reliability;
 
 import concord.reliability.check.Entry;
-import concord.reliability.check.IndeterminateWrites;
 import concord.reliability.check.Histories;
-import concord.reliability.check.LostWrites;
+import concord.reliability.check.IndeterminateWrites;
 import concord.reliability.check.Legacy;
 import concord.reliability.check.Lifetimes;
+import concord.reliability.check.LostWrites;
 import concord.reliability.check.Recorded;
 import concord.reliability.check.Recording;
 import concord.reliability.check.Recording.Mortal;
@@ -13,9 +13,9 @@ import concord.reliability.check.Revisions;
 import concord.reliability.check.SecondOpinion;
 import concord.reliability.check.Stream;
 import concord.reliability.check.Streams;
-import concord.reliability.client.Workload;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
+import concord.reliability.client.Workload;
 import concord.reliability.fault.Fault;
 import concord.reliability.fault.Injector;
 import concord.reliability.fault.Scene;

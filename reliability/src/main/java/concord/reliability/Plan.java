@@ -44,7 +44,7 @@ record Plan(
               --image DIR           image to run (default: jlink/target/image)
               --other-image DIR     a second build, for the fault 'build'
               --sabotage WHAT       %s: a bug that must make the run fail
-              --directory DIR       data directory, emptied first (default: reliability/target/world)
+              --directory DIR       data root, emptied first (default: reliability/target/world)
               --serve-within S      time for all members to serve once all are open (default: 20)
               --help                show this help
             Faults:

@@ -90,6 +90,7 @@ class CommandsTest {
                 import
                 bench
                 doctor
+                console
                 cluster status
                 cluster members
                 cluster add
