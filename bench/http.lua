@@ -1,9 +1,8 @@
--- What wrk sends: `wrk -s bench/http.lua URL -- concord|etcd|bare put|get`.
--- Keys k00000 to k09999, values of 100 bytes. A put goes through all keys, a get picks one at random.
+-- What wrk sends: `wrk -s bench/http.lua URL -- concord|etcd|bare put|get KEYS`.
+-- Values have 100 bytes. A put goes through all keys, a get picks one at random.
 
-local KEYS = 10000
 local threads = 0
-local api, operation, base
+local api, operation, keys, base
 local count = 0
 
 local alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
@@ -28,25 +27,19 @@ function setup(thread)
 end
 
 function init(arguments)
-  api, operation = arguments[1], arguments[2]
+  api, operation, keys = arguments[1], arguments[2], tonumber(arguments[3])
   math.randomseed(number + 1)
-  base = number * KEYS / 2
-end
-
-local function key()
-  count = count + 1
-  local which = operation == "put" and (base + count) % KEYS or math.random(0, KEYS - 1)
-  return string.format("k%05d", which)
+  base = math.floor(number * keys / 2)
 end
 
 local JSON = {["Content-Type"] = "application/json"}
 
-function request()
+local function format(which)
   if api == "bare" then
     return wrk.format("GET", "/")
   end
-  local key = key()
-  local value = string.rep("0", 90) .. string.format("%010d", count)
+  local key = string.format("k%05d", which)
+  local value = string.rep("0", 90) .. string.format("%010d", which)
   if api == "concord" then
     local path = "/api/v1/kv/" .. key
     if operation == "put" then
@@ -61,9 +54,23 @@ function request()
   return wrk.format("POST", "/v3/kv/range", JSON, '{"key":"' .. base64(key) .. '"}')
 end
 
+-- Each request is built once, so that etcd is not charged for Base64 in Lua.
+local requests = {}
+
+function request()
+  count = count + 1
+  local which = operation == "put" and (base + count) % keys or math.random(0, keys - 1)
+  requests[which] = requests[which] or format(which)
+  return requests[which]
+end
+
 function done(summary, latency)
   local wrong = summary.errors.status + summary.errors.connect + summary.errors.read
     + summary.errors.write + summary.errors.timeout
-  io.write(string.format("RESULT %.0f %.2f %.2f %d\n", summary.requests / summary.duration * 1e6,
-    latency:percentile(50) / 1000, latency:percentile(99) / 1000, wrong))
+  if wrong > 0 then
+    io.stderr:write(wrong .. " requests failed\n")
+    os.exit(1)
+  end
+  io.write(string.format("RESULT rate=%.0f p50us=%.0f p99us=%.0f\n",
+    summary.requests / summary.duration * 1e6, latency:percentile(50), latency:percentile(99)))
 end

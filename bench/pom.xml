@@ -19,6 +19,10 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
+    <zookeeper.version>3.9.4</zookeeper.version>
+    <snappy.version>1.1.10.5</snappy.version>
+    <!-- ZooKeeper's classes carry annotations whose jars are not needed. -->
+    <compiler.lint>all,-classfile</compiler.lint>
     <compiler.proc>full</compiler.proc>
     <!-- As Peer.JRAFT asks for. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
@@ -65,6 +69,28 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- ZooKeeper uses the Netty, Metrics and Commons IO that JRaft brings. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <version>${zookeeper.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <version>${snappy.version}</version>
       <scope>runtime</scope>
     </dependency>
     <!-- What a server of ours is compared with: the one it is built on. -->

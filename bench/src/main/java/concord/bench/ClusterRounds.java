@@ -1,13 +1,13 @@
 package concord.bench;
 
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Alternates clusters, one started anew for each round, and prints medians and ratios.
+/// Alternates clusters and prints medians and ratios.
 ///
-/// In a round a cluster is filled once and then serves every operation under every load, one after
-/// the other, so that the two get to be measured within minutes of each other.
+/// Each cluster is started, filled and warmed up once. It stays idle while another is measured.
 record ClusterRounds(Options options) {
 
     /// A cluster that elects another leader under a load, as a loaded machine makes it do, gets
@@ -16,32 +16,43 @@ record ClusterRounds(Options options) {
 
     void run() throws Exception {
         var results = new ArrayList<Result>();
-        for (int round = 0; round < options.rounds(); round++) {
-            for (var kind : round % 2 == 0 ? options.sites() : options.sites().reversed()) {
-                var directory = Scratch.directory(options, kind.toString());
-                try (var site = kind.start(options, directory)) {
-                    at(site, Operation.Place.LEADER).ask("fill " + options.keys());
-                    settle(site);
-                    for (var load : options.loads()) {
-                        for (var operation : options.operations()) {
+        var directory = Scratch.directory(options, "cluster");
+        var sites = new ArrayList<Site>();
+        try {
+            for (var kind : options.sites()) {
+                System.out.println("warming up " + kind);
+                sites.add(
+                        kind.start(
+                                options,
+                                Files.createDirectory(directory.resolve(kind.toString()))));
+                // Of etcd's processes only the client has a JIT compiler.
+                settle(sites.getLast(), options.settle().dividedBy(kind == Site.Kind.ETCD ? 5 : 1));
+            }
+            for (int round = 0; round < options.rounds(); round++) {
+                for (var load : options.loads()) {
+                    for (var operation : options.operations()) {
+                        for (var site : round % 2 == 0 ? sites : sites.reversed()) {
                             measure(site, operation, load, results);
                         }
                     }
                 }
-                Scratch.delete(directory);
             }
+        } finally {
+            sites.forEach(Site::close);
         }
+        Scratch.delete(directory);
         var table = new Table(options.sites().stream().map(Site.Kind::toString).toList(), results);
         for (var operation : options.operations()) {
             options.loads().forEach(load -> table.print(operation.name() + "/" + load.name()));
         }
     }
 
-    /// Puts until the compilers of all JVMs are done with what a put runs: with two cores for three
-    /// members and their clients that takes them a minute, and half of the processor time until
-    /// then.
-    private void settle(Site site) {
-        warm(at(site, Operation.Place.LEADER), "put@leader", "vt:64", options.settle());
+    /// Fills a cluster and loads it while its JVMs compile, which takes a minute on two cores.
+    private void settle(Site site, Duration time) throws InterruptedException {
+        var clients = at(site, Operation.Place.LEADER);
+        clients.ask("fill " + options.keys());
+        warm(clients, "get@leader", "vt:64", time.dividedBy(5));
+        warm(clients, "put@leader", "vt:64", time.minus(time.dividedBy(5)));
     }
 
     private void warm(Child clients, String operation, String load, Duration time) {
@@ -50,7 +61,8 @@ record ClusterRounds(Options options) {
                         .formatted(operation, load, options.keys(), time.toMillis() / 1e3));
     }
 
-    private void measure(Site site, Operation operation, Load load, List<Result> results) {
+    private void measure(Site site, Operation operation, Load load, List<Result> results)
+            throws InterruptedException {
         if (options.members() == 1 && operation.place() == Operation.Place.FOLLOWER) {
             return;
         }
@@ -68,7 +80,7 @@ record ClusterRounds(Options options) {
         }
     }
 
-    private Result measure(Site site, Operation operation, Load load) {
+    private Result measure(Site site, Operation operation, Load load) throws InterruptedException {
         var clients = at(site, operation.place());
         warm(clients, operation.name(), load.name(), options.warmup());
         var before = site.cpu();
@@ -85,7 +97,7 @@ record ClusterRounds(Options options) {
         };
     }
 
-    private static Child at(Site site, Operation.Place place) {
-        return site.at(place).orElseThrow(() -> new Child.Refused("no " + place));
+    private static Child at(Site site, Operation.Place place) throws InterruptedException {
+        return Await.present("a " + place, () -> site.at(place));
     }
 }

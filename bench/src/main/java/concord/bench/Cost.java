@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,8 @@ final class Cost implements AutoCloseable {
     /// Compares, and says how.
     ///
     /// @param arguments `metrics`, `tracing`, `audit`, or `nothing`, which tells how far two of the
-    ///   same are apart; how many pairs of turns; where the members keep their data
+    ///   same are apart; how many pairs of turns, after as many to warm up; where the members keep
+    ///   their data
     public static void main(String[] arguments) throws Exception {
         HttpServer collector = collector();
         Map<String, String> on =
@@ -80,11 +82,9 @@ final class Cost implements AutoCloseable {
         Path directory = Path.of(arguments[2]);
         try (Cost without = new Cost(directory.resolve("off"), Map.of());
                 Cost with = new Cost(directory.resolve("on"), on)) {
-            System.out.printf(
-                    "%-12s %12s %12s   %s%n", "", "off, 1/s", "on, 1/s", "on : off (quartiles)");
-            compare("get thread:1", "thread:1", 100, pairs, without, with);
-            compare("put async:1000", "async:1000", 500, pairs, without, with);
-            compare("put vt:64", "vt:64", 500, pairs, without, with);
+            compare("get", "thread:1", 50, pairs, without, with);
+            compare("put", "async:1000", 200, pairs, without, with);
+            compare("put", "vt:64", 200, pairs, without, with);
         }
         collector.stop(0);
         System.exit(0);
@@ -111,7 +111,7 @@ final class Cost implements AutoCloseable {
         Turns off = new Turns(without, name, Load.parse(load), Duration.ofMillis(millis));
         Turns on = new Turns(with, name, Load.parse(load), Duration.ofMillis(millis));
         System.gc(); // both members' entries are where they stay
-        for (int i = 0; i < 5_000 / millis; i++) {
+        for (int i = 0; i < pairs; i++) {
             off.take();
             on.take();
         }
@@ -132,8 +132,10 @@ final class Cost implements AutoCloseable {
         Arrays.sort(rateOn);
         Arrays.sort(ratio);
         System.out.printf(
-                "%-14s %,12.0f %,12.0f   %.3f (%.3f to %.3f)%n",
+                Locale.ROOT,
+                "load=%s/%s off=%.0f on=%.0f ratio=%.3f q1=%.3f q3=%.3f%n",
                 name,
+                load,
                 rateOff[pairs / 2],
                 rateOn[pairs / 2],
                 ratio[pairs / 2],

@@ -49,8 +49,8 @@ record Failover(Options options) {
                     times.getLast(),
                     returns.getLast());
         }
-        print("kill -9 of the leader to the next acknowledged write", times);
-        print("start of the killed member until it has caught up", returns);
+        print("kill", times);
+        print("return", returns);
     }
 
     private void transfers(ConcordSite site) throws InterruptedException {
@@ -81,8 +81,8 @@ record Failover(Options options) {
                     times.getLast(),
                     silences.getLast());
         }
-        print("transfer to the next acknowledged write of the new leader", times);
-        print("longest time without an acknowledgement meanwhile", silences);
+        print("transfer", times);
+        print("silence", silences);
     }
 
     /// Another one each time.
@@ -95,7 +95,7 @@ record Failover(Options options) {
         var values = millis.stream().mapToDouble(Double::doubleValue).toArray();
         System.out.printf(
                 Locale.ROOT,
-                "%n%s, %d times: median %.0f ms, worst %.0f ms%n%n",
+                "event=%s times=%d median_ms=%.0f worst_ms=%.0f%n",
                 what,
                 values.length,
                 Table.median(values),

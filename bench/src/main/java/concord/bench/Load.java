@@ -67,6 +67,11 @@ record Load(String name, int threads, boolean virtual, int window) {
         };
     }
 
+    /// The processor time that all threads of this process have used.
+    static long cpuNanos() {
+        return PROCESS.getProcessCpuTime();
+    }
+
     boolean blocking() {
         return window == 1;
     }
@@ -87,7 +92,7 @@ record Load(String name, int threads, boolean virtual, int window) {
     Interval run(
             List<Writer> writers, Function<Writer, CompletableFuture<?>> call, Duration duration)
             throws InterruptedException, ExecutionException {
-        long cpu = PROCESS.getProcessCpuTime();
+        long cpu = cpuNanos();
         long start = System.nanoTime();
         long deadline = start + duration.toNanos();
         var running = new ArrayList<Future<Share>>();
@@ -101,7 +106,7 @@ record Load(String name, int threads, boolean virtual, int window) {
             }
         }
         long nanos = System.nanoTime() - start;
-        cpu = PROCESS.getProcessCpuTime() - cpu;
+        cpu = cpuNanos() - cpu;
         long calls = 0;
         var latencies = new Histogram();
         for (var share : running) {
@@ -122,7 +127,7 @@ record Load(String name, int threads, boolean virtual, int window) {
         var underWay = new Window(window);
         long calls = 0;
         // Looking at the clock for every call would cost as much as some of the targets do.
-        for (; (calls & 63) != 0 || System.nanoTime() < deadline; calls++) {
+        for (; calls == 0 || (calls & 63) != 0 || System.nanoTime() < deadline; calls++) {
             underWay.awaitRoom();
             underWay.add(call.apply(writer));
         }
@@ -134,7 +139,7 @@ record Load(String name, int threads, boolean virtual, int window) {
             Writer writer, Function<Writer, CompletableFuture<?>> call, long deadline) {
         var latencies = new Histogram();
         long calls = 0;
-        for (long start = System.nanoTime(); start < deadline; calls++) {
+        for (long start = System.nanoTime(); calls == 0 || start < deadline; calls++) {
             call.apply(writer).join();
             long end = System.nanoTime();
             latencies.record(end - start);

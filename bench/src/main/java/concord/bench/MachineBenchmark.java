@@ -51,11 +51,14 @@ import org.openjdk.jmh.infra.Blackhole;
 @SuppressWarnings("NullAway.Init") // JMH calls fill() before anything else
 public class MachineBenchmark {
 
-    private static final int KEYS = 1_000_000;
     private static final int BATCH = 256;
     private static final int SCANNED = 100;
 
-    /// Who holds the entries.
+    /// The number of keys.
+    @Param("1000000")
+    public int size;
+
+    /// The structure that holds the entries.
     @Param({"concord", "skiplist", "mvstore"})
     public String target;
 
@@ -67,12 +70,12 @@ public class MachineBenchmark {
     @Setup(Level.Trial)
     public void fill() {
         SplittableRandom random = new SplittableRandom(42);
-        keys = new Key[KEYS];
+        keys = new Key[size];
         values = new Value[1_024];
-        for (int i = 0; i < KEYS; i++) {
+        for (int i = 0; i < size; i++) {
             keys[i] = Key.of("key-%012d".formatted(i));
         }
-        for (int i = KEYS - 1; i > 0; i--) {
+        for (int i = size - 1; i > 0; i--) {
             int other = random.nextInt(i + 1);
             Key key = keys[i];
             keys[i] = keys[other];
@@ -87,8 +90,8 @@ public class MachineBenchmark {
     }
 
     private Target insertAll(Target into) {
-        for (int i = 0; i < KEYS; i += BATCH) {
-            into.put(keys, values, i, Math.min(BATCH, KEYS - i));
+        for (int i = 0; i < size; i += BATCH) {
+            into.put(keys, values, i, Math.min(BATCH, size - i));
         }
         return into;
     }
@@ -106,7 +109,7 @@ public class MachineBenchmark {
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void overwrite() {
-        map.put(keys, values, ThreadLocalRandom.current().nextInt(KEYS - BATCH), BATCH);
+        map.put(keys, values, ThreadLocalRandom.current().nextInt(size - BATCH), BATCH);
     }
 
     /// Puts of all keys into an empty target.
@@ -115,21 +118,20 @@ public class MachineBenchmark {
     @OutputTimeUnit(TimeUnit.MILLISECONDS)
     @Warmup(iterations = 3)
     @Measurement(iterations = 5)
-    public Object insertMillion() {
+    public Object insert() {
         return insertAll(target());
     }
 
     /// A get of a random key.
     @Benchmark
     public @Nullable Object get() {
-        return map.get(keys[ThreadLocalRandom.current().nextInt(KEYS)]);
+        return map.get(keys[ThreadLocalRandom.current().nextInt(size)]);
     }
 
     /// All entries in order.
     @Benchmark
-    @OperationsPerInvocation(KEYS)
     public void scan(Blackhole hole) {
-        map.scan(null, KEYS, hole);
+        map.scan(null, size, hole);
     }
 
     /// A hundred entries in order, from a random key on.
@@ -137,7 +139,7 @@ public class MachineBenchmark {
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.MICROSECONDS)
     public void scanHundred(Blackhole hole) {
-        map.scan(keys[ThreadLocalRandom.current().nextInt(KEYS)], SCANNED, hole);
+        map.scan(keys[ThreadLocalRandom.current().nextInt(size)], SCANNED, hole);
     }
 
     private interface Target {

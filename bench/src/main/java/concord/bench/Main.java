@@ -5,22 +5,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// `put` measures durable puts in rounds; `trial` is one JVM of it, for one target and one load.
-/// The others start clusters.
+/// `get` measures local reads. The others start clusters.
 final class Main {
 
     /// There are several JVMs on one machine, and more of what shares its memory.
     private static final Map<String, String> CLUSTER =
             Map.of(
-                    "targets", "concord,etcd",
+                    "targets", "concord,etcd,zookeeper",
                     "loads", "async:10000,vt:1000,vt:64,vt:1",
                     "rounds", "3",
-                    "heap", "2g");
+                    "heap", "1g");
 
     private static final Map<String, String> FAILOVER =
-            with(CLUSTER, "keys", "10000", "writers", "4", "warmup", "1", "heap", "1g");
+            with(CLUSTER, "keys", "10000", "writers", "4", "warmup", "1");
 
-    private static final Map<String, String> SOAK = with(CLUSTER, "loads", "async:10000");
-    private static final Map<String, String> JOIN = with(CLUSTER, "keys", "1000000");
+    private static final Map<String, String> SOAK =
+            with(CLUSTER, "loads", "async:10000", "heap", "2g");
+    private static final Map<String, String> JOIN = with(CLUSTER, "keys", "1000000", "heap", "2g");
 
     private static final Map<String, String> GET =
             Map.of("targets", "concord,map", "warmup", "2", "seconds", "3");

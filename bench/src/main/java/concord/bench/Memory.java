@@ -41,8 +41,7 @@ public final class Memory {
         }
         long entries = machine.counts().keys();
         System.out.printf(
-                "%,d entries: %.0f bytes each, of which 116 are key and value%n",
-                entries, (used() - before) / (double) entries);
+                "entries=%d bytes_each=%.0f%n", entries, (used() - before) / (double) entries);
         ManagementFactory.getPlatformMBeanServer()
                 .invoke(
                         new ObjectName("com.sun.management:type=DiagnosticCommand"),

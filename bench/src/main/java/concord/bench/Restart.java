@@ -6,14 +6,12 @@ import concord.core.Settings;
 import concord.core.Value;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// How long a member with 1 M keys of 100 bytes takes to come back, and what a capture costs those
-/// who write meanwhile. Each step is a JVM of its own; `bench/restart` runs them.
+/// Measures how long a member takes to open its data: `Restart STEP DIRECTORY KEYS`. `bench/run
+/// restart` runs each step in a new JVM.
 final class Restart {
-    private static final int KEYS = 1_000_000;
     private static final byte[] VALUE = new byte[100];
     private static final String NEVER = "1024GiB";
 
@@ -21,29 +19,25 @@ final class Restart {
 
     public static void main(String[] arguments) {
         Path directory = Path.of(arguments[1]);
+        int keys = Integer.parseInt(arguments[2]);
         switch (arguments[0]) {
-            case "fill" -> fill(directory);
-            case "replay" -> open(directory, "replay of the log");
+            case "fill" -> fill(directory, keys);
+            case "replay" -> open(directory, "log", keys);
             case "snapshot" -> snapshot(directory);
-            case "load" -> open(directory, "load of a snapshot");
-            case "pause" -> pause(directory);
+            case "load" -> open(directory, "snapshot", keys);
             default -> throw new IllegalArgumentException(arguments[0]);
         }
     }
 
-    private static Concord concord(Path directory, String snapshotLogBytes) {
+    private static Concord concord(Path directory) {
         return Concord.open(
                 Settings.parse(
-                        Map.of(
-                                "data.dir",
-                                directory.toString(),
-                                "snapshot.log-bytes",
-                                snapshotLogBytes)));
+                        Map.of("data.dir", directory.toString(), "snapshot.log-bytes", NEVER)));
     }
 
     /// Writes everything and is gone without closing: there is only the log.
-    private static void fill(Path directory) {
-        put(concord(directory, NEVER), KEYS);
+    private static void fill(Path directory, int keys) {
+        put(concord(directory), keys);
         Runtime.getRuntime().halt(0);
     }
 
@@ -60,44 +54,17 @@ final class Restart {
         return Key.of("key-%012d".formatted(number));
     }
 
-    private static void open(Path directory, String what) {
+    private static void open(Path directory, String what, int expected) {
         long start = System.nanoTime();
-        Concord concord = concord(directory, NEVER);
+        Concord concord = concord(directory);
         long opened = System.nanoTime();
         long keys = concord.status().keys();
-        System.out.printf(
-                "%-20s %,d keys open after %d ms%n", what, keys, (opened - start) / 1_000_000);
-        Runtime.getRuntime().halt(keys == KEYS ? 0 : 1);
+        System.out.printf("from=%s keys=%d open_ms=%d%n", what, keys, (opened - start) / 1_000_000);
+        Runtime.getRuntime().halt(keys == expected ? 0 : 1);
     }
 
     /// Closing in order writes a snapshot.
     private static void snapshot(Path directory) {
-        concord(directory, NEVER).close();
-    }
-
-    /// One thread puts and waits, first without captures, then with one after the other.
-    private static void pause(Path directory) {
-        for (String snapshotLogBytes : List.of(NEVER, "1MiB")) {
-            try (Concord concord = concord(directory, snapshotLogBytes)) {
-                Histogram latencies = new Histogram();
-                measure(concord, 3, new Histogram());
-                measure(concord, 12, latencies);
-                System.out.printf(
-                        "%-20s blocking put p50 %.0f µs, p99 %.0f µs, longest %.1f ms%n",
-                        snapshotLogBytes.equals(NEVER) ? "no capture" : "with captures",
-                        latencies.percentile(0.5) / 1e3,
-                        latencies.percentile(0.99) / 1e3,
-                        latencies.percentile(1) / 1e6);
-            }
-        }
-    }
-
-    private static void measure(Concord concord, int seconds, Histogram latencies) {
-        long end = System.nanoTime() + seconds * 1_000_000_000L;
-        for (int i = 0; System.nanoTime() < end; i++) {
-            long start = System.nanoTime();
-            concord.store().put(key(i % KEYS), Value.raw(VALUE));
-            latencies.record(System.nanoTime() - start);
-        }
+        concord(directory).close();
     }
 }

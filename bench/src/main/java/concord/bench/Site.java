@@ -1,6 +1,7 @@
 package concord.bench;
 
 import concord.bench.Operation.Place;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -12,20 +13,13 @@ interface Site extends AutoCloseable {
     /// The clusters that can be measured.
     enum Kind {
         /// Concord: clients are embedded in its members.
-        CONCORD {
-            @Override
-            Site start(Options options, Path directory) throws InterruptedException {
-                return new ConcordSite(options, directory);
-            }
-        },
+        CONCORD,
 
         /// etcd: clients are in a JVM of their own and connected to one member.
-        ETCD {
-            @Override
-            Site start(Options options, Path directory) throws InterruptedException {
-                return new EtcdSite(options, directory);
-            }
-        };
+        ETCD,
+
+        /// ZooKeeper, with clients placed like etcd's.
+        ZOOKEEPER;
 
         static Kind named(String name) {
             return valueOf(name.toUpperCase(Locale.ROOT));
@@ -34,7 +28,13 @@ interface Site extends AutoCloseable {
         /// Starts the members and waits until they have a leader.
         ///
         /// @param directory where they keep their data
-        abstract Site start(Options options, Path directory) throws InterruptedException;
+        Site start(Options options, Path directory) throws IOException, InterruptedException {
+            return switch (this) {
+                case CONCORD -> new ConcordSite(options, directory);
+                case ETCD -> new ServerSite(new EtcdServers(options), options, directory);
+                case ZOOKEEPER -> new ServerSite(new ZooKeeperServers(options), options, directory);
+            };
+        }
 
         @Override
         public String toString() {

@@ -33,8 +33,7 @@ interface WatchCrowd extends AutoCloseable {
         try (WatchCrowd watchers = of.apply(port)) {
             watchers.open(idle);
             long bytes = residentBytes(pid) - before;
-            System.out.printf(
-                    Locale.ROOT, "idle watchers=%d resident_bytes_each=%d%n", idle, bytes / idle);
+            System.out.printf(Locale.ROOT, "idle=%d resident_bytes_each=%d%n", idle, bytes / idle);
         }
         for (int round = 0; round < 4; round++) { // the first one warms up
             try (WatchCrowd watchers = of.apply(port)) {

@@ -3,6 +3,7 @@ package concord.bench;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 
 /// The calls of one thread that are under way, at most so many.
 ///
@@ -15,6 +16,16 @@ final class Window {
     Window(int limit) {
         this.limit = limit;
         this.underWay = new ArrayDeque<>(limit);
+    }
+
+    /// Makes calls numbered from 0, up to 1000 at a time, and waits for all of them.
+    static void pipeline(int count, IntFunction<CompletableFuture<?>> call) {
+        var window = new Window(1_000);
+        for (int i = 0; i < count; i++) {
+            window.awaitRoom();
+            window.add(call.apply(i));
+        }
+        window.awaitAll();
     }
 
     void awaitRoom() {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /// A JVM that clients of a cluster run in, and of Concord's a member with them. It does what it is
@@ -54,7 +55,7 @@ final class Worker {
     /// Answers lines until there are no more.
     ///
     /// @param arguments `concord` and its settings, or `etcd`, the member's `host:port` and the
-    ///   number of connections
+    ///   number of connections, or `zookeeper` and the member's `host:port`
     public static void main(String[] arguments) throws IOException {
         var worker =
                 switch (arguments[0]) {
@@ -64,6 +65,8 @@ final class Worker {
                                     "etcd",
                                     new EtcdTarget(arguments[1], Integer.parseInt(arguments[2])),
                                     null);
+                    case "zookeeper" ->
+                            new Worker("zookeeper", new ZooKeeperTarget(arguments[1]), null);
                     default -> throw new IllegalArgumentException(arguments[0]);
                 };
         System.out.println(Child.OK + "ready");
@@ -92,8 +95,10 @@ final class Worker {
     /// Whether the cluster did not serve, which is another thing than serving wrongly.
     private static boolean refused(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(
-                        e -> e instanceof StatusRuntimeException || e instanceof ConcordException);
+                .anyMatch(e ->
+                        e instanceof StatusRuntimeException
+                                || e instanceof KeeperException
+                                || e instanceof ConcordException);
     }
 
     private String execute(List<String> words) throws Exception {

@@ -5,6 +5,7 @@ import concord.core.Store;
 import concord.core.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -51,10 +52,11 @@ final class Writing {
         }
     }
 
-    void print(String what) {
-        System.out.printf(
-                "%-26s %,7d puts, p50 %.2f ms, p99 %.1f ms, longest %.1f ms%n",
-                what + ":",
+    /// The writers' latencies as `name=value` pairs.
+    String line() {
+        return String.format(
+                Locale.ROOT,
+                "puts=%d p50_ms=%.3f p99_ms=%.3f longest_ms=%.3f",
                 puts.get(),
                 latencies.percentile(0.5) / 1e6,
                 latencies.percentile(0.99) / 1e6,

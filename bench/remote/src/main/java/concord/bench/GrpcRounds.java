@@ -67,7 +67,11 @@ final class GrpcRounds {
         for (Peer peer : peers) {
             Dataset.fill(peer.target(), peer.writers());
             for (String name : CALLS) {
-                load.run(peer.writers(), call(peer, name), warmup);
+                // A put runs more code than a get, and first warms up what they share.
+                load.run(
+                        peer.writers(),
+                        call(peer, name),
+                        warmup.dividedBy(name.equals("put") ? 1 : 3));
             }
         }
         for (int round = 0; round < rounds; round++) {
@@ -75,7 +79,9 @@ final class GrpcRounds {
                 for (String name : CALLS) {
                     var interval = load.run(peer.writers(), call(peer, name), seconds);
                     int verified =
-                            peer.keeps() ? ReadBack.verify(peer.target(), peer.writers()) : 0;
+                            peer.keeps() && name.equals("put")
+                                    ? ReadBack.verify(peer.target(), peer.writers())
+                                    : 0;
                     Result result = interval.result(peer.name(), name, KEYS).verified(verified);
                     System.out.println(result.line());
                     results.add(result);

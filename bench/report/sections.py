@@ -1,0 +1,204 @@
+"""The sections of the page, most important first. Each runs programs and returns Markdown."""
+import collections
+import json
+import math
+import pathlib
+import re
+
+from environment import etcd, jar
+from page import count, micros, millis, plot, rate, ratio, table
+from runner import LOGS
+
+Section = collections.namedtuple("Section", "measure tools image")
+SECTIONS = {}
+
+
+def section(*tools, image=False):
+    """Registers a section, with the programs that it needs and whether it runs the image."""
+    return lambda measure: SECTIONS.setdefault(measure.__name__, Section(measure, tools, image))
+
+
+def rounds(run):
+    return "One round" if run.rounds == 1 else f"Medians of {run.rounds} rounds"
+
+
+def timing(run, seconds, warmup):
+    return f"{rounds(run)} of {seconds:g} s after {warmup:g} s of warm-up."
+
+
+def comparison(out, loads, targets):
+    """A row for each load and target that ran. A column appears if the program measures it."""
+    times = {"p50us": "p50", "p99us": "p99", "cpuus": "CPU per call"}
+    times = {field: title for field, title in times.items() if any(float(row.get(field, 0)) for row in out.rows)}
+    rows = []
+    for load, label in loads.items():
+        ours = out.median("rate", load=load, target="concord")
+        for target, name in targets.items():
+            where = {"load": load, "target": target}
+            if any(where.items() <= row.items() for row in out.rows):
+                rates, median = out.values("rate", **where), out.median("rate", **where)
+                spread = f" ± {(max(rates) - min(rates)) / 2 / median:.0%}" if rates[1:] else ""
+                first = target == "concord"
+                rows.append([label if first else "", name, rate(median) + spread, "" if first else ratio(ours / median),
+                             *(micros(time) if (time := out.median(field, **where)) else "" for field in times)])
+    return table(["Load", "System", "Rate", "Concord's rate to this", *times.values()], rows, labels=2)
+
+
+@section()
+def put(run):
+    loads = {"thread:1": "1 blocking thread", "vt:1000": "1000 blocking virtual threads",
+             "async:10000": "asynchronous, 10 000 in flight"}
+    targets = {"concord": "Concord", "jraft": f"SOFAJRaft {jar('jraft-core')}", "fsync": "append and fsync"}
+    keys, warmup, seconds = run.size(100_000), run.each_round(7), run.each_round(2)
+    out = run("run", "put", loads=",".join(loads), keys=keys, rounds=run.rounds, warmup=warmup, seconds=seconds)
+    return f"{comparison(out, loads, targets)}\n\n{count(keys)} keys. {timing(run, seconds, warmup)}"
+
+
+def served(run, program, warmup, floor, *arguments):
+    warmup, seconds = math.ceil(run.once(warmup)), math.ceil(run.each_round(2))
+    out = run(program, run.rounds, 64, seconds, warmup, *arguments)
+    for row in out.rows:
+        row.pop("cpuus", None)  # It covers only the client.
+    rows = comparison(out, {"put": "put", "get": "get"}, {"concord": "Concord", "etcd": etcd()} | floor)
+    return f"{rows}\n\n{timing(run, seconds, warmup)}"
+
+
+@section("curl", "etcd", "wrk", image=True)
+def http(run):
+    return served(run, "http", 15, {"bare": f"bare route, Helidon {jar('helidon-webserver')}"}, run.size(10_000))
+
+
+@section("curl", "etcd", image=True)
+def grpc(run):
+    return served(run, "grpc", 10, {"echo": f"echo, grpc-java {jar('grpc-api')}"})
+
+
+@section("etcd")
+def cluster(run):
+    callers = {"vt:1000": "1000 callers", "vt:64": "64 callers", "vt:1": "1 caller"}
+    loads = {f"{call}@leader/{load}": f"{call}, {label}" for call in ("put", "get") for load, label in callers.items()}
+    targets = {"concord": "Concord", "etcd": etcd(), "zookeeper": f"ZooKeeper {jar('zookeeper')}"}
+    keys, settle, seconds = run.size(100_000), run.once(30), run.each_round(2)
+    out = run("run", "cluster", loads=",".join(callers), operations="put@leader,get@leader", keys=keys,
+              rounds=run.rounds, settle=settle, warmup=run.each_round(1), seconds=seconds)
+    return (f"{comparison(out, loads, targets)}\n\n{count(keys)} keys. {timing(run, seconds, settle)} "
+            f"Trials discarded because of an election or a refused call: {out.text.count('no result:')}.")
+
+
+@section()
+def cost(run):
+    loads = {"get/thread:1": "get, 1 thread", "put/vt:64": "put, 64 blocking callers",
+             "put/async:1000": "put, 1000 in flight"}
+    observers = {"metrics": "metrics", "tracing": "tracing, 1 % sampled", "audit": "audit trail of writes",
+                 "nothing": "nothing (control)"}
+    pairs = math.ceil(8 * run.length)
+    rows = []
+    for observer, label in observers.items():
+        out = run("run", "cost", observer, pairs)
+        figures = [[out.median(field, load=load) for field in ("ratio", "q1", "q3")] for load in loads]
+        rows.append([label, *("{:.2f} ({:.2f} to {:.2f})".format(*each) for each in figures)])
+    return (f"{table(['Enabled', *loads.values()], rows)}\n\n"
+            f"Median and quartiles of {pairs} pairs of turns, after as many for warm-up.")
+
+
+@section()
+def get(run):
+    keys, warmup, seconds = run.size(1_000_000), run.each_round(2), run.each_round(2)
+    out = run("run", "get", keys=keys, rounds=run.rounds, warmup=warmup, seconds=seconds)
+    rows = comparison(out, {"get": "get, 1 thread"}, {"concord": "Concord", "map": "`ConcurrentHashMap`"})
+    return f"{rows}\n\n{count(keys)} keys. {timing(run, seconds, warmup)}"
+
+
+@section("gnuplot")
+def scale(run):
+    dimensions = {"keys": {"put": "put", "get": "get"}, "clients": {"put": "blocking put"},
+                  "indexes": {"put": "put, one index matches"},
+                  "watches": {"one": "put, one watch matches", "all": "put, all match"}}
+    settle, warmup, seconds = run.once(4), run.once(0.5), run.each_round(1)
+    panels, rows = collections.defaultdict(dict), []
+    for dimension, series in dimensions.items():
+        out = run("run", "scale", dimension, keys=run.size(10_000_000), rounds=run.rounds, settle=settle,
+                  warmup=warmup, seconds=seconds)
+        for name, label in series.items():
+            sizes = sorted(set(map(int, out.values("size", series=name))))
+            costs = [out.median("cost_us", series=name, size=str(size)) for size in sizes]
+            panels[dimension][label] = dict(zip(sizes, costs))
+            rows.append([f"{count(sizes[0])} to {count(sizes[-1])} {dimension}", label, ", ".join(map(micros, costs))])
+    plot(run.plots / "performance-scale.svg", panels)
+    return ("![Cost per operation by number of keys, clients, indexes and watches](performance-scale.svg)\n\n"
+            f"{table(['Range', 'Operation', 'Cost at each power of ten'], rows, labels=3)}\n\n"
+            f"{timing(run, seconds, warmup)} The first point of a panel warms up for {settle:g} s.")
+
+
+@section()
+def failover(run):
+    events = {"kill": "`kill -9` of the leader, until the next acknowledged write",
+              "silence": "planned transfer, longest gap between acknowledged writes",
+              "return": "restart of the killed member, until it has caught up"}
+    times = math.ceil(2 * run.length)
+    out = run("run", "failover", times=times, keys=run.size(10_000))
+    rows = [[label, *(millis(out.median(field, event=event)) for field in ("median_ms", "worst_ms"))]
+            for event, label in events.items()]
+    return f"{table(['Event', 'Median', 'Worst'], rows)}\n\n{times} of each event."
+
+
+@section()
+def machine(run):
+    calls = {"overwrite": "overwrite", "get": "get", "scanHundred": "scan 100 keys", "scan": "scan all keys"}
+    keys, seconds, file = run.size(1_000_000), run.each_round(1), LOGS / "machine.json"
+    interval = f"{math.ceil(seconds * 1000)}ms"
+    run("run", "machine", f"MachineBenchmark.({'|'.join(calls)})$", "-p", "target=concord,mvstore",
+        "-p", f"size={keys}", "-bm", "avgt", "-tu", "us", "-wi", 1, "-w", interval, "-i", run.rounds, "-r", interval,
+        "-foe", "true", "-rf", "json", "-rff", file)
+    time = {(result["benchmark"].split(".")[-1], result["params"]["target"]):
+            result["primaryMetric"]["scorePercentiles"]["50.0"] for result in json.loads(file.read_text())}
+    rows = [[label, micros(time[call, "concord"]), micros(time[call, "mvstore"]),
+             ratio(time[call, "mvstore"] / time[call, "concord"])] for call, label in calls.items()]
+    header = ["Operation", "Concord", f"H2 MVStore {jar('h2-mvstore')}", "Concord's rate to MVStore's"]
+    return f"{table(header, rows)}\n\n{count(keys)} keys, one JVM for each figure. {timing(run, seconds, seconds)}"
+
+
+@section()
+def maintenance(run):
+    keys = run.size(1_000_000)
+    works = {"none": "none", "expiry": f"{count(keys / 10)} keys expire", "index": "index build", "backup": "backup",
+             "restore": "restore"}
+    out = run("run", "maintenance", keys, run.once(2))
+    rows = [[label, *(millis(out.median(field + "_ms", work=work)) for field in ("took", "p50", "p99", "longest"))]
+            for work, label in works.items()]
+    scan, index = (millis(out.median("p50_ms", plan=plan)) for plan in ("scan", "index"))
+    return (f"{table(['Background work', 'Duration', 'Put p50', 'Put p99', 'Longest put'], rows)}\n\n"
+            f"{count(keys)} documents, one run. Counting the 100 documents that match an equality takes {scan} "
+            f"without an index and {index} with one.")
+
+
+@section("curl", image=True)
+def watchers(run):
+    idle, busy, events = run.size(10_000), run.size(1000), math.ceil(run.once(50))
+    rows = []
+    for protocol, label in {"sse": "Server-Sent Events, one per connection", "grpc": "gRPC, 100 per connection"}.items():
+        out = run("watchers", protocol, idle, busy, events)
+        out.rows = [row for row in out.rows if row.get("round") != "0"]
+        rows.append([label, f"{out.median('resident_bytes_each') / 1000:.0f} KB", rate(out.median("deliveries_per_s"))])
+    return (f"{table(['Watches', 'Resident memory per idle watch', 'Events delivered'], rows)}\n\n"
+            f"{count(idle)} idle watches; then {events} puts to {count(busy)} watches, median of 3 rounds after one "
+            "for warm-up.")
+
+
+@section(image=True)
+def footprint(run):
+    keys, starts = run.size(1_000_000), 2 * run.rounds - 1
+    restart = run("run", "restart", keys)
+    median = re.search(r"median of .* cache (.*), without (.*);", run("startup", starts).text)
+    files = [file for file in pathlib.Path("jlink/target/image").rglob("*") if file.is_file()]
+    caches = [file for file in files if file.suffix == ".aot"]
+    rows = [
+        ["heap per entry, without history", f"{run('run', 'memory').median('bytes_each'):.0f} bytes"],
+        *([f"`Concord.open` with {count(keys)} keys, from the {source}",
+           millis(restart.median("open_ms", **{"from": source}))] for source in ("log", "snapshot")),
+        ["server start to the first acknowledged put, and resident memory", median[1]],
+        ["the same without the AOT cache", median[2]],
+        *([label, f"{sum(file.stat().st_size for file in each) / 1e6:.0f} MB"]
+          for label, each in (("image on disk", files), ("AOT caches within it", caches))),
+    ]
+    return f"{table(['Measure', 'Result'], rows)}\n\nServer starts: median of {starts}. The others: one run."
