@@ -121,6 +121,18 @@
             <id>module-path</id>
             <phase>package</phase>
           </execution>
+          <!-- The coordinates of those jars, for the bill of materials. -->
+          <execution>
+            <id>coordinates</id>
+            <phase>package</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/modules.txt</outputFile>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -145,6 +157,7 @@
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>
+                <MAVEN_REPOSITORY>${settings.localRepository}</MAVEN_REPOSITORY>
               </environmentVariables>
             </configuration>
           </execution>

@@ -91,6 +91,7 @@
               <includeArtifactIds>concord-reliability-agent</includeArtifactIds>
               <outputDirectory>${project.build.directory}/agent</outputDirectory>
               <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
               <overWriteSnapshots>true</overWriteSnapshots>
               <silent>true</silent>
             </configuration>

@@ -5,5 +5,6 @@ import org.jspecify.annotations.NullMarked;
 module concord.image {
     requires concord.core; // the page of all settings
     requires java.net.http; // talks to a server that runs from the image
+    requires java.xml; // reads poms for the bill of materials
     requires static org.jspecify;
 }
