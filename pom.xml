@@ -54,11 +54,11 @@
 
   <properties>
     <java.release>25</java.release>
-    <!-- Where the licence is that each jar has in it. -->
+    <!-- The folder of the LICENSE file that goes into each jar. -->
     <license.directory>${maven.multiModuleProjectDirectory}</license.directory>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- Makes the jars the same bytes on every machine and on every day. -->
+    <!-- A fixed time for jar entries makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries -->
@@ -66,13 +66,13 @@
     <ratis.version>3.3.0</ratis.version>
     <re2j.version>1.8</re2j.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <!-- What OTLP says, as its makers publish it: clients/ only. -->
+    <!-- The official OTLP messages: clients/ only. -->
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <protobuf.version>4.31.1</protobuf.version>
     <grpc.version>1.73.0</grpc.version>
-    <!-- As grpc-core asks for. -->
+    <!-- The version that grpc-core needs. -->
     <perfmark.version>0.27.0</perfmark.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <jackson.version>2.22.4</jackson.version>
@@ -82,11 +82,11 @@
     <jcstress.version>0.16</jcstress.version>
     <jraft.version>1.4.1</jraft.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <!-- As jetcd asks for. -->
+    <!-- The version that jetcd needs. -->
     <grpc.netty.version>1.82.0</grpc.netty.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- Gives classes other packages; at build time only. -->
+    <!-- Relocates classes; at build time only. -->
     <jarjar.version>1.18.1</jarjar.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- Helidon's own 33.3.1 has no module descriptor. -->
@@ -117,18 +117,18 @@
     <spotless.plugin.version>3.11.0</spotless.plugin.version>
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
 
-    <!-- What a module may set: options of the JVM that runs its tests, annotation processing. -->
+    <!-- A module may override these: options of the test JVM, annotation processing. -->
     <test.jvm.args/>
     <!-- Tests are over before a second compiler or collector has paid for itself. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</test.jvm>
-    <!-- Tests of minutes have the tag `long` and run with -Plong, alone. -->
+    <!-- Slow tests have the tag `long`. -Plong runs only those. -->
     <tests.groups/>
     <tests.excluded>long</tests.excluded>
     <!-- `true` where tests mostly wait, for members or for time: their classes run side by side. -->
     <tests.parallel>false</tests.parallel>
     <!-- The lock-free parts race for a minute or more. -->
     <stress.skip>true</stress.skip>
-    <!-- `true` writes golden files anew instead of comparing with them. -->
+    <!-- `true` updates the golden files. The lists of the public API only grow. -->
     <golden.update>false</golden.update>
     <compiler.lint>all</compiler.lint>
     <compiler.proc>none</compiler.proc>
@@ -144,8 +144,8 @@
   <dependencyManagement>
     <dependencies>
       <!--
-        gRPC and protobuf arrive as automatic modules, which jlink refuses. Whoever needs them takes
-        the repackaged ones; the exclusions stand before Helidon's BOM, because the first one wins.
+        gRPC and protobuf arrive as automatic modules, which jlink refuses. Modules depend on
+        the repackaged ones. The exclusions come before Helidon's BOM, because the first one wins.
       -->
       <dependency>
         <groupId>io.helidon.grpc</groupId>
@@ -193,7 +193,7 @@
         </exclusions>
       </dependency>
 
-      <!-- Ours: what is published, as those see it who use it. -->
+      <!-- Concord's own artifacts, through the BOM that applications use. -->
       <dependency>
         <groupId>dev.concord</groupId>
         <artifactId>concord-bom</artifactId>
@@ -357,7 +357,7 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>${dependency.plugin.version}</version>
           <executions>
-            <!-- What an image is linked from, or a program is run from: all modular jars in one folder. -->
+            <!-- Copies all modular jars into one folder, for jlink or for a module path. -->
             <execution>
               <id>module-path</id>
               <phase>none</phase>
@@ -367,7 +367,7 @@
               <configuration>
                 <includeScope>runtime</includeScope>
                 <outputDirectory>${project.build.directory}/modules</outputDirectory>
-                <!-- So that a newer version takes the place of the one before. -->
+                <!-- A new version then replaces the old file. -->
                 <stripVersion>true</stripVersion>
                 <overWriteReleases>true</overWriteReleases>
                 <overWriteSnapshots>true</overWriteSnapshots>
@@ -578,7 +578,7 @@
   </build>
 
   <profiles>
-    <!-- What takes minutes and nothing else: `./build verify -Plong`. -->
+    <!-- Only the slow tests and checks: `./build verify -Plong`. -->
     <profile>
       <id>long</id>
       <properties>

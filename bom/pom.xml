@@ -4,14 +4,14 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- No parent: whoever imports this gets the versions of Concord, and of nothing else. -->
+  <!-- No parent, so importing this manages only Concord's own versions. -->
   <groupId>dev.concord</groupId>
   <artifactId>concord-bom</artifactId>
   <version>0.1.0</version>
   <packaging>pom</packaging>
 
   <name>Concord BOM</name>
-  <description>All that is published, in versions that belong together</description>
+  <description>Matching versions of all published Concord artifacts</description>
   <inceptionYear>2025</inceptionYear>
   <licenses>
     <license>
@@ -23,7 +23,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Applications: the store, its durable engine, the client, what tests need -->
+      <!-- For applications: the store, its durable engine, the client and the test kit -->
       <dependency>
         <groupId>dev.concord</groupId>
         <artifactId>concord-core</artifactId>
@@ -55,7 +55,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- What servers are made of, and what those above need -->
+      <!-- Server modules, and dependencies of the artifacts above -->
       <dependency>
         <groupId>dev.concord</groupId>
         <artifactId>concord-audit</artifactId>
@@ -102,7 +102,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- Libraries that others publish without a module descriptor, with one -->
+      <!-- Third-party libraries, repackaged with a module descriptor -->
       <dependency>
         <groupId>dev.concord</groupId>
         <artifactId>thirdparty-grpc-api</artifactId>
@@ -166,7 +166,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- As in Concord's own pom, which is not its parent. -->
+  <!-- The same versions as in the root pom, which is not the parent of this one. -->
   <build>
     <pluginManagement>
       <plugins>

@@ -11,10 +11,10 @@
 
   <artifactId>concord-interop</artifactId>
   <name>Concord interop</name>
-  <description>The server under clients that are not ours, and under ours; on the class path, never in the image</description>
+  <description>Class-path tests of the server with Concord's client and third-party clients; not in the image</description>
 
   <properties>
-    <!-- Guava, which gRPC's signatures have in them, has annotations of Error Prone's on it. -->
+    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <tests.parallel>true</tests.parallel>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -40,14 +40,13 @@
       <artifactId>concord-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Brings the transport of grpc-java, on which the clients that are not ours run as well. -->
+    <!-- Includes the grpc-java transport, which the third-party clients also use. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The same with its libraries: its classes are read from its folder, by the test that needs
-         them. -->
+    <!-- The relocated client. Its test reads the classes from their build folder. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-client-all</artifactId>
@@ -61,7 +60,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The commands that ask a server, which are tried here, where there are servers. -->
+    <!-- The remote commands are tested here, because they need a server. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-cli</artifactId>
@@ -86,7 +85,7 @@
 
   <build>
     <plugins>
-      <!-- What an application may have that uses gRPC by itself. -->
+      <!-- Libraries that an application with its own gRPC may have. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

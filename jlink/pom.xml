@@ -11,31 +11,28 @@
 
   <artifactId>concord-image</artifactId>
   <name>Concord image</name>
-  <description>
-    The image that jlink makes of all modules, its launcher and its AOT cache, and what all modules
-    together have to keep
-  </description>
+  <description>The jlink image with its launcher and AOT caches, and the tests that span all modules</description>
 
   <properties>
-    <!-- Guava, which gRPC's signatures have in them, has annotations of Error Prone's on it. -->
+    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <!-- The tests call servers that run from the image. -->
     <test.modules>concord.client,concord.proto,com.google.protobuf,io.grpc,io.grpc.netty.shaded,io.grpc.stub</test.modules>
     <test.jvm.args>--add-modules ${test.modules} --add-reads concord.image=${test.modules}</test.jvm.args>
     <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
 
-    <!-- Where linking begins: the program, what plugs into it, and where SLF4J's loggers end. -->
+    <!-- The root modules: the program, its service providers and the SLF4J backend. -->
     <image.modules>concord.cli,concord.raft,concord.web,concord.telemetry,concord.audit,concord.multicast,concord.console,org.slf4j.jul</image.modules>
     <image.archive>${project.build.directory}/concord-${project.version}.tar.gz</image.archive>
 
-    <!-- Nothing here is for others to depend on. -->
+    <!-- Not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
 
-  <!-- Each module of ours, so that Maven builds them first, and what nobody requires by name. -->
+  <!-- All modules of Concord, for build order, and providers that no module requires by name. -->
   <dependencies>
     <dependency>
       <groupId>dev.concord</groupId>
@@ -175,7 +172,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Most of the time each waits for processes that start, and for what they notice. -->
+          <!-- These tests spend most of their time waiting for other processes. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
             <concord.root>${maven.multiModuleProjectDirectory}</concord.root>

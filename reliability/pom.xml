@@ -11,7 +11,7 @@
 
   <artifactId>concord-reliability</artifactId>
   <name>Concord reliability</name>
-  <description>A cluster from the image under faults of processes, networks, clocks and disks; never in the image</description>
+  <description>Tests a cluster under process, network, clock and disk faults; not in the image</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -37,7 +37,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Not its jar: what its build links, which is what is tested. -->
+    <!-- For build order: the tests run the image. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-image</artifactId>
@@ -51,7 +51,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Copied to where it is found; this module must not see it. -->
+    <!-- Only copied to target/agent; this module must not use its classes. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-reliability-agent</artifactId>
@@ -73,7 +73,7 @@
 
   <build>
     <plugins>
-      <!-- The module path of the program: target/classes and target/modules. And the agent. -->
+      <!-- Copies the module path to target/modules and the agent to target/agent. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -104,7 +104,7 @@
           <systemPropertyVariables>
             <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
           </systemPropertyVariables>
-          <!-- Each has a network of its own, and waits half of the time. -->
+          <!-- Each test has its own network and waits half of the time. -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled=true

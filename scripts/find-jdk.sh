@@ -1,6 +1,6 @@
 # Sourced by ./build and ./concord: `find_jdk` leaves the home of a JDK of at least $jdk_wanted in
 # JAVA_HOME, exported, or says where it looked and what to do, and fails.
-# CONCORD_JDK_PLACES, patterns separated by ':', takes the place of the usual folders.
+# CONCORD_JDK_PLACES, patterns separated by ':', replaces the usual folders.
 
 jdk_wanted=25
 jdk_usual_places=/usr/lib/jvm/*:/usr/java/*:/opt/*:/opt/java/*:${HOME:-}/.sdkman/candidates/java/*:${HOME:-}/.jdks/*:${HOME:-}/.local/share/mise/installs/java/*:${HOME:-}/.asdf/installs/java/*:/Library/Java/JavaVirtualMachines/*/Contents/Home:${HOME:-}/Library/Java/JavaVirtualMachines/*/Contents/Home:/opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home:/usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
@@ -16,7 +16,7 @@ jdk_fits() {
     [ -n "$jdk_found" ] && [ "$jdk_found" -ge "$jdk_wanted" ]
 }
 
-# Of several that fit, the oldest: the one nearest to what the project is made with.
+# Picks the oldest suitable JDK, which is closest to the one that Concord is tested on.
 find_jdk() {
     if [ -n "${JAVA_HOME:-}" ] && jdk_fits "$JAVA_HOME"; then
         export JAVA_HOME

@@ -6,7 +6,7 @@ FROM debian:trixie-slim
 ARG VERSION
 ADD concord-${VERSION}.tar.gz /opt/
 
-# No user of the system but this one, no shell to log in with, and a place for the data that is its.
+# An unprivileged user without a login shell owns the data directory.
 RUN ln -s "/opt/concord-${VERSION}/bin/concord" /usr/local/bin/concord \
     && groupadd --system --gid 10001 concord \
     && useradd --system --uid 10001 --gid concord --no-create-home --home-dir /data --shell /usr/sbin/nologin concord \

@@ -1,7 +1,7 @@
-# Three members of Concord, each with a disk of its own. First its secret, then this file:
+# Three members of Concord, each with its own volume. Create the secret, then apply this file:
 #   kubectl create secret generic concord --from-literal=root-token="ccd_$(openssl rand -base64 32 | tr '/+' '_-' | tr -d '=')"
 #   kubectl apply -f deploy/kubernetes/concord.yaml
-# Inside of the cluster it is http://concord:4000.
+# Clients in the Kubernetes cluster connect to http://concord:4000.
 apiVersion: v1
 kind: Service
 metadata:
@@ -12,7 +12,7 @@ spec:
   ports:
     - {name: http, port: 4000, targetPort: http}
 ---
-# Every address of this name is a member: that is how they find each other, before they are ready.
+# This name resolves to all members, ready or not. They use it to discover each other.
 apiVersion: v1
 kind: Service
 metadata:
@@ -33,7 +33,7 @@ metadata:
   labels: {app.kubernetes.io/name: concord}
 automountServiceAccountToken: false
 ---
-# A majority of three is two: one may be away at a time.
+# A majority of three is two: one member may be down at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -44,8 +44,8 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: concord}
 ---
-# Clients come to HTTP and gRPC; to Raft come members alone, and to metrics, which need no token,
-# Prometheus by the label that its charts give it.
+# HTTP and gRPC are open to clients, Raft only to members. Metrics need no token, so they are open
+# only to Prometheus, selected by the label that its charts set.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -78,7 +78,7 @@ metadata:
 spec:
   serviceName: concord-members
   replicas: 3
-  # Members wait for each other, so none may wait for another to be ready.
+  # Pods start together, because no member is ready before the cluster has formed.
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
   selector:
@@ -124,18 +124,18 @@ spec:
             - name: CONCORD_ROOT_TOKEN
               valueFrom:
                 secretKeyRef: {name: concord, key: root-token}
-          # It is taken out of the service while it still answers: else clients that have not heard of
-          # it yet are refused.
+          # The pod keeps answering while it is removed from the service. Otherwise clients that
+          # are still routed to it would be refused.
           lifecycle:
             preStop:
               sleep: {seconds: 5}
-          # A member opens HTTP when it has a cluster. It waits as long as it takes for the others to
-          # form one, or to be added to one, and starting it anew helps with neither: a day.
+          # A member opens HTTP when it has a cluster. A restart does not help it to form or join
+          # one, so the probe allows a day.
           startupProbe:
             httpGet: {path: /api/v1/health/live, port: http}
             periodSeconds: 1
             failureThreshold: 86400
-          # Probes are answered also while the server has all the connections that it may have.
+          # Probes are answered even when the server is at its connection limit.
           livenessProbe:
             httpGet: {path: /api/v1/health/live, port: http}
             periodSeconds: 10

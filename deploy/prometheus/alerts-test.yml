@@ -23,7 +23,7 @@ tests:
           - exp_labels: {severity: warning, job: concord, instance: n2}
             exp_annotations:
               summary: "n2 cannot be scraped"
-              description: "The member is down or cannot be reached. The cluster goes on while a majority lives."
+              description: "The member is down or cannot be reached. The cluster keeps working while a majority is up."
       - eval_time: 3m
         alertname: ConcordNoLeader
 
@@ -43,7 +43,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "The cluster has no leader"
-              description: "Nothing can be written, and nothing read but with consistency eventual. A majority of the members must run and reach each other."
+              description: "Writes fail, and only reads with consistency eventual succeed. A majority of the members must run and reach each other."
 
   - name: what is wrong for long enough is told, and nothing else
     interval: 1m
@@ -137,7 +137,7 @@ tests:
         values: "3600x240"
       - series: 'process_start_time_seconds{job="concord", instance="n1"}'
         values: "0x240"
-      - series: 'process_start_time_seconds{job="concord", instance="n2"}' # was started again just now
+      - series: 'process_start_time_seconds{job="concord", instance="n2"}' # has just restarted
         values: "12000x240"
       - series: 'concord_backup_timestamp_seconds{job="concord", instance="n1"}'
         values: "0x5 300x55 3600x20 0x160"
@@ -151,8 +151,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "The newest backup that is kept is 2h 30m 0s old"
-              description: "That is more than twice backup.interval: the schedule of the leader makes none."
+              summary: "The newest stored backup is 2h 30m 0s old"
+              description: "That is more than twice backup.interval: scheduled backups are not being made. Check the leader's log."
 
   - name: a schedule that has made no backup since the start is told
     interval: 1m

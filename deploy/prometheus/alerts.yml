@@ -1,4 +1,4 @@
-# What somebody should know of when it happens to a cluster of Concord. The job is called concord.
+# Alerts for a Concord cluster. They expect a scrape job named concord.
 groups:
   - name: concord
     rules:
@@ -9,7 +9,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped"
-          description: "The member is down or cannot be reached. The cluster goes on while a majority lives."
+          description: "The member is down or cannot be reached. The cluster keeps working while a majority is up."
 
       - alert: ConcordNoLeader
         expr: sum(concord_raft_is_leader{job="concord"}) == 0
@@ -18,7 +18,7 @@ groups:
           severity: critical
         annotations:
           summary: "The cluster has no leader"
-          description: "Nothing can be written, and nothing read but with consistency eventual. A majority of the members must run and reach each other."
+          description: "Writes fail, and only reads with consistency eventual succeed. A majority of the members must run and reach each other."
 
       - alert: ConcordNotReady
         expr: concord_ready{job="concord"} == 0
@@ -26,7 +26,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} runs and does not serve"
+          summary: "{{ $labels.instance }} is running but not ready"
           description: "Its status and its log say why."
 
       - alert: ConcordFollowerLags
@@ -36,7 +36,7 @@ groups:
           severity: warning
         annotations:
           summary: "Member {{ $labels.member }} is {{ $value }} entries behind"
-          description: "It is down, its disk is slow, or the network to it is."
+          description: "The member is down, or its disk or network is slow."
 
       - alert: ConcordLeaderChanges
         expr: increase(concord_raft_leader_changes_total{job="concord"}[15m]) > 4
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has seen {{ $value }} new leaders within 15 minutes"
-          description: "Members don't hear of each other in time: look for long pauses, full disks and a slow network, or raise raft.election-timeout."
+          description: "Heartbeats arrive late: look for long pauses, full disks and a slow network, or raise raft.election-timeout."
 
       - alert: ConcordSlowCommits
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(concord_commit_duration_seconds_bucket{job="concord"}[5m]))) > 0.5
@@ -62,7 +62,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value | humanizePercentage }} of the operations on {{ $labels.instance }} fail"
-          description: "By no fault of those who ask: concord_operations_total tells with which code."
+          description: "These are server errors. concord_operations_total shows their codes."
 
       - alert: ConcordDiskFull
         expr: concord_disk_full{job="concord"} == 1
@@ -79,7 +79,7 @@ groups:
           severity: critical
         annotations:
           summary: "The store of {{ $labels.instance }} has taken {{ $value | humanizePercentage }} of its memory"
-          description: "When it is full, whatever adds data is refused as OVERLOADED. Reads and deletes go on."
+          description: "When it is full, writes that add data are refused with OVERLOADED. Reads and deletes still work."
 
       - alert: ConcordHeapNearlyFull
         expr: max by (instance) (jvm_memory_pool_collection_used_bytes{job="concord", pool=~".*Old Gen|Tenured Gen"} / (jvm_memory_pool_collection_max_bytes{job="concord"} > 0)) > 0.85
@@ -88,7 +88,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value | humanizePercentage }} of the heap of {{ $labels.instance }} is in use after collections"
-          description: "It collects garbage more and more often, and refuses what adds data before it runs out of memory."
+          description: "It collects garbage more and more often, and refuses writes that add data before it runs out of memory."
 
       - alert: ConcordSnapshotFails
         expr: increase(concord_snapshot_failures_total{job="concord"}[1h]) > 0
@@ -112,8 +112,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The newest backup that is kept is {{ $value | humanizeDuration }} old"
-          description: "That is more than twice backup.interval: the schedule of the leader makes none."
+          summary: "The newest stored backup is {{ $value | humanizeDuration }} old"
+          description: "That is more than twice backup.interval: scheduled backups are not being made. Check the leader's log."
 
       - alert: ConcordAuthFailures
         expr: sum by (instance) (rate(concord_auth_failures_total{job="concord"}[5m])) > 1
@@ -122,7 +122,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} refuses {{ $value }} calls a second"
-          description: "Somebody has no token that counts, or wants what his token does not allow."
+          description: "A caller has an invalid token or lacks a permission."
 
       - alert: ConcordAuditFails
         expr: increase(concord_audit_failures_total{job="concord"}[15m]) > 0
@@ -130,7 +130,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot write its audit trail"
-          description: "What is audited is refused until its disk takes the trail again, or is not written down (audit.when-full)."
+          description: "Until the disk accepts writes again, audited operations are refused or go unrecorded (audit.when-full)."
 
       - alert: ConcordAuditDrops
         expr: increase(concord_audit_dropped_total{job="concord"}[1h]) > 0
@@ -138,7 +138,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has dropped {{ $value }} lines of its audit trail within an hour"
-          description: "They are lost; a line audit.dropped tells how many. The trail could not keep up, or its disk took nothing."
+          description: "They are lost; an audit.dropped line records how many. The trail could not keep up, or its disk refused writes."
 
       - alert: ConcordWatchLags
         expr: concord_watch_lag_revisions{job="concord"} > 50000

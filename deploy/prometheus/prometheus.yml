@@ -1,4 +1,4 @@
-# Prometheus for a cluster of Concord: the members' addresses are yours to fill in.
+# Prometheus for a Concord cluster. Fill in the members' addresses.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

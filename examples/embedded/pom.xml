@@ -26,7 +26,7 @@
       <groupId>dev.concord</groupId>
       <artifactId>concord-core</artifactId>
     </dependency>
-    <!-- The durable engine. Nothing here names it: core finds it where it is linked. -->
+    <!-- The durable engine, which core finds as a service. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-raft</artifactId>

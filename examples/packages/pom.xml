@@ -19,7 +19,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- What ./crash-test sets; empty means a sample, few kills and a seed of the day. -->
+    <!-- Set by ./crash-test. Empty means a sample, few kills and a new seed. -->
     <packages/>
     <kills/>
     <seed/>
@@ -35,7 +35,7 @@
       <artifactId>concord-raft</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Not its jar: what its build links, the server that the test kills. -->
+    <!-- For build order: the test kills a server that runs from the image. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-image</artifactId>

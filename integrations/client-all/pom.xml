@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- It is made as the libraries of others are: classes that are there, and a descriptor. -->
+  <!-- Built like the third-party modules, from existing classes and a descriptor. -->
   <parent>
     <groupId>dev.concord</groupId>
     <artifactId>thirdparty</artifactId>
@@ -13,7 +13,7 @@
 
   <artifactId>concord-client-all</artifactId>
   <name>Concord client with its libraries</name>
-  <description>The client, with gRPC, Netty, protobuf and Guava in packages of its own: an application may have any version of them beside.</description>
+  <description>The client with relocated copies of gRPC, Netty, protobuf and Guava, so an application can use any version of them</description>
 
   <properties>
     <thirdparty.module>concord.client</thirdparty.module>
@@ -33,8 +33,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Its classes, and those of its libraries, are read from their folders: this says only that
-         they are built before. -->
+    <!-- Only for build order: the classes are copied from their build folders. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-client</artifactId>

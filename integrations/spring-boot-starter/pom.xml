@@ -15,7 +15,7 @@
   <description>A store as a bean, with health, metrics, locks and a cache</description>
 
   <properties>
-    <!-- Of annotations of classes that an application may not have. -->
+    <!-- No warnings about annotations whose classes are optional. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <spring.boot.version>4.2.0</spring.boot.version>
     <shedlock.version>7.10.1</shedlock.version>
@@ -38,8 +38,7 @@
       <groupId>dev.concord</groupId>
       <artifactId>concord-core</artifactId>
     </dependency>
-    <!-- The durable engine, and the client of servers: an application needs one of them, and has
-         both. -->
+    <!-- Both the durable engine and the client are included; the configuration selects one. -->
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-raft</artifactId>
@@ -53,7 +52,7 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
     </dependency>
-    <!-- Each is used where the application has it. -->
+    <!-- Optional: each is used if the application has it. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>

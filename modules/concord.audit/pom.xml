@@ -12,7 +12,7 @@
 
   <artifactId>concord-audit</artifactId>
   <name>Concord audit</name>
-  <description>The audit trail of a member: who asked what of it, with what result</description>
+  <description>The audit trail of a member: callers, requests and results</description>
 
   <dependencies>
     <dependency>

@@ -12,10 +12,10 @@
 
   <artifactId>concord-client</artifactId>
   <name>Concord client</name>
-  <description>The store of a server, over gRPC; its tests are in interop, where there are servers</description>
+  <description>The Java client: the Store API over gRPC</description>
 
   <properties>
-    <!-- The classes of gRPC name annotations that nobody needs. -->
+    <!-- gRPC's classes refer to annotations that are not on the path. -->
     <compiler.lint>all,-classfile</compiler.lint>
   </properties>
 

@@ -12,10 +12,10 @@
 
   <artifactId>concord-telemetry</artifactId>
   <name>Concord telemetry</name>
-  <description>What a member shows of itself: metrics, traces and events of the JVM</description>
+  <description>Metrics, traces and Java Flight Recorder events</description>
 
   <properties>
-    <!-- The tests are a client of the page, which needs none. -->
+    <!-- Only the tests need an HTTP client. -->
     <test.modules>java.net.http</test.modules>
     <test.jvm.args>--add-modules ${test.modules} --add-reads concord.telemetry=${test.modules}</test.jvm.args>
   </properties>

@@ -12,7 +12,7 @@
 
   <artifactId>concord-testkit</artifactId>
   <name>Concord test kit</name>
-  <description>What a test of Concord, or of a program that uses it, needs: engine contract, clusters, faults, clocks</description>
+  <description>Test support for Concord and its users: contract tests, clusters, faults and clocks</description>
 
   <properties>
     <test.jvm.args>-Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
@@ -27,7 +27,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Whoever extends a contract brings it, in the version of the project's own tests. -->
+    <!-- A project that extends a contract test supplies its own version of JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>concord-tls</artifactId>
   <name>Concord TLS</name>
-  <description>Certificates and keys: read from PEM files, read anew when they change, made</description>
+  <description>Reads, reloads and generates PEM certificates and keys</description>
 
   <dependencies>
     <dependency>

@@ -12,7 +12,7 @@
 
   <artifactId>concord-reliability-agent</artifactId>
   <name>Concord reliability: agent</name>
-  <description>A way into a member for tests: put beside the image, never in it</description>
+  <description>Gives tests access to a running member; not in the image</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
