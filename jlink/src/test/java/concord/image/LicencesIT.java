@@ -1,21 +1,86 @@
 package concord.image;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.module.ModuleFinder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Each jar has the licence of what is in it.
+/// The jars and the image carry the licences of their contents, and the SBOM names those contents.
 class LicencesIT {
+
+    private static final Path LEGAL = Image.PATH.resolve("legal");
+
+    @Test
+    void the_image_lists_every_module_that_is_not_part_of_the_jdk() throws IOException {
+        Set<String> unlisted = new TreeSet<>(LegalFiles.linkedModules(Image.PATH));
+        assertTrue(unlisted.contains("org.apache.ratis"));
+        unlisted.removeIf(module -> ModuleFinder.ofSystem().find(module).isPresent());
+        Files.readAllLines(LEGAL.resolve("README")).forEach(unlisted::remove);
+        assertEquals(Set.of(), unlisted);
+    }
+
+    @Test
+    void the_image_has_the_text_of_every_licence() throws IOException {
+        assertTrue(Files.readString(Image.PATH.resolve("LICENSE")).contains("Apache License"));
+        assertTrue(Files.readString(LEGAL.resolve("java.base/LICENSE")).contains("CLASSPATH"));
+        for (JsonNode library : sbom().path("components")) {
+            boolean isOurs = library.path("group").asText().equals("dev.concord");
+            for (JsonNode jar : isOurs ? library.path("components") : List.of(library)) {
+                String name = jar.path("name").asText();
+                for (String licence : jar.findValuesAsText("id")) {
+                    assertTrue(hasText(name, licence), name + " lacks the text of " + licence);
+                }
+            }
+        }
+    }
+
+    private static boolean hasText(String jar, String licence) throws IOException {
+        return switch (licence) {
+            case "Apache-2.0" -> true; // one text serves all
+            case "MIT" -> texts(jar).contains("Permission is hereby granted");
+            case "BSD-3-Clause" -> texts(jar).contains("Neither the name of");
+            default -> false;
+        };
+    }
+
+    private static String texts(String jar) throws IOException {
+        StringBuilder texts = new StringBuilder();
+        try (Stream<Path> files = Files.find(LEGAL, 3, (_, it) -> it.isRegularFile())) {
+            for (Path file : files.filter(it -> it.resolveSibling("").endsWith(jar)).toList()) {
+                texts.append(Files.readString(file));
+            }
+        }
+        return texts.toString().replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void the_sbom_names_unpacked_relocated_and_shaded_libraries() throws IOException {
+        List<String> names = sbom().findValuesAsText("name");
+        for (String name :
+                List.of("picocli", "ratis-server", "swagger-ui", "opentelemetry-api", "gson")) {
+            assertTrue(names.contains(name), name);
+        }
+        assertFalse(names.contains("jspecify"), "a dependency that is not linked");
+    }
+
+    private static JsonNode sbom() throws IOException {
+        return new ObjectMapper().readTree(LEGAL.resolve("sbom.cdx.json").toFile());
+    }
 
     @Test
     void are_in_the_jars() throws IOException {
@@ -32,6 +97,8 @@ class LicencesIT {
             String text = licence(jar);
             assertTrue(text.contains(isBsd ? "Neither the name of" : "Apache License"), name);
         }
+        String ratis = licence(Image.ROOT.resolve("jlink/target/modules/thirdparty-ratis.jar"));
+        assertTrue(ratis.contains("Protocol Buffers"), "the licence of its shaded protobuf");
     }
 
     private static String licence(Path jar) throws IOException {
