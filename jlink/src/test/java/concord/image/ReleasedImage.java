@@ -12,7 +12,7 @@ final class ReleasedImage {
     /// The commit of the last release. Each release puts its own here.
     private static final String COMMIT = "a832f21";
 
-    /// An image that is there already, to be used instead.
+    /// An existing image to use instead.
     private static final String GIVEN = System.getProperty("concord.released", "");
 
     private ReleasedImage() {}
@@ -27,7 +27,7 @@ final class ReleasedImage {
         if (!Files.exists(whole)) {
             Files.createDirectories(source);
             run(Image.ROOT, "git archive " + COMMIT + " | tar -x -C '" + source + "'");
-            run(source, "sed -i /-Xplugin:ErrorProne/d pom.xml"); // it was checked when it was made
+            run(source, "sed -i /-Xplugin:ErrorProne/d pom.xml"); // checked at its release
             run(source, "sed -i '/image.Training/d; s/zip-9/zip-0/' jlink/src/main/sh/make-image");
             run(source, "./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package");
             Files.createFile(whole);

@@ -50,7 +50,7 @@ class UpgradeIT {
                 Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
             progress(callers);
 
-            // One of the old leads a new one.
+            // An old member leads an upgraded one.
             cluster.awaitLeader();
             transfer(old, cluster, "n1");
             upgrade(cluster, "n2");
@@ -61,7 +61,7 @@ class UpgradeIT {
             long last = applied(cluster, "n3");
             cluster.stop("n3");
             transfer(old, cluster, "n1");
-            transfer(old, cluster, "n2"); // files of the log end with a term, and go whole
+            transfer(old, cluster, "n2"); // a new term closes the segment, so it can be purged
             Await.until(
                     () -> "the log of n2 to begin behind " + last,
                     Image.PATIENCE,
@@ -74,7 +74,7 @@ class UpgradeIT {
             upgrade(cluster, "n1");
             progress(callers);
 
-            // The last of the old leads the new ones.
+            // The last old member leads the upgraded ones.
             transfer(Image.CONCORD, cluster, "n3");
             progress(callers);
             transfer(Image.CONCORD, cluster, "n1");
@@ -109,7 +109,7 @@ class UpgradeIT {
         }
     }
 
-    /// A member of the last release may end with 1: it gives up what it has left to do after 4.5 s.
+    /// A member of the last release exits with 1 if its shutdown takes more than 4.5 s.
     private static void upgrade(ProcessCluster cluster, String id) {
         int code = cluster.stop(id);
         assertTrue(code == 0 || code == 1, id + " ended with " + code);
@@ -123,7 +123,7 @@ class UpgradeIT {
                 () -> "writes: " + callers, Image.PATIENCE, () -> callers.count() > before + 200);
     }
 
-    /// Has a member lead, by the command line of a version.
+    /// Transfers leadership with the given version's command line.
     private void transfer(Path concord, ProcessCluster cluster, String to) {
         String any = cluster.http("n1").toString();
         Await.until(
@@ -161,7 +161,7 @@ class UpgradeIT {
                     .min()
                     .orElse(0);
         } catch (IOException | java.io.UncheckedIOException e) {
-            return 0; // a file has gone in between
+            return 0; // a segment was deleted during the walk
         }
     }
 }
