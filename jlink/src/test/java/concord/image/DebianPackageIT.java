@@ -9,15 +9,19 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The image as a Debian package: what the scripts in `deploy/debian` make of it, and do with it.
+/// The image as a Debian package, built and checked by the scripts in `deploy/debian`.
 class DebianPackageIT {
 
     private static final Path SCRIPTS = Image.ROOT.resolve("deploy/debian").toAbsolutePath();
+    private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]+)[#)]");
 
     @TempDir Path directory;
 
@@ -55,6 +59,23 @@ class DebianPackageIT {
         assertEquals(0, verified.code(), verified.said());
         assertFalse(verified.said().contains("concord.service:"), verified.said());
         assertTrue(installed.contains("\nStartLimitIntervalSec=0\n"), installed);
+    }
+
+    @Test
+    void the_links_of_the_packaged_manual_lead_to_packaged_files() throws Exception {
+        End copied = run(SCRIPTS.resolve("copy-docs").toString(), directory.toString());
+        assertEquals(0, copied.code(), copied.said());
+
+        List<Path> targets = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path page : files.filter(it -> it.toString().endsWith(".md")).toList()) {
+                LINK.matcher(Files.readString(page))
+                        .results()
+                        .forEach(link -> targets.add(page.resolveSibling(link.group(1))));
+            }
+        }
+        assertTrue(targets.contains(directory.resolve("docs/configuration.md")));
+        assertEquals(List.of(), targets.stream().filter(Files::notExists).toList());
     }
 
     private static String freePort() throws IOException {
