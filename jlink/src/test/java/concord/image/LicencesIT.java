@@ -72,7 +72,7 @@ class LicencesIT {
     void the_sbom_names_unpacked_relocated_and_shaded_libraries() throws IOException {
         List<String> names = sbom().findValuesAsText("name");
         for (String name :
-                List.of("picocli", "ratis-server", "swagger-ui", "opentelemetry-api", "gson")) {
+                List.of("picocli", "ratis-server", "preact", "opentelemetry-api", "gson")) {
             assertTrue(names.contains(name), name);
         }
         assertFalse(names.contains("jspecify"), "a dependency that is not linked");
