@@ -79,12 +79,12 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
     /// The timeout of a membership change, which includes a new member catching up.
     private static final Duration CHANGE = Duration.ofMinutes(10);
 
-    private static final Parts.Kind<LookupRequest, LookupResponse> LOOKUP =
-            new Parts.Kind<>(
+    private static final ResumableEntries.Kind<LookupRequest, LookupResponse> LOOKUP =
+            new ResumableEntries.Kind<>(
                     IndexGrpc.getLookupMethod(),
                     LookupResponse::getEntriesList,
                     LookupResponse::getRevision,
-                    Rest::of);
+                    ResumeRequests::of);
 
     private RemoteKeys keys(Context context) {
         return new RemoteKeys(new Remote(calls, context), names);
@@ -236,7 +236,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                                         ValueRange.newBuilder().setFrom(json(from)).setTo(json(to)))
                                 .setConsistency(remote.consistency());
                 revision.ifPresent(lookUp::setRevision);
-                yield Parts.stream(remote, LOOKUP, lookUp.build());
+                yield ResumableEntries.stream(remote, LOOKUP, lookUp.build());
             }
         };
     }

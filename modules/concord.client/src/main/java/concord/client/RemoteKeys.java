@@ -41,19 +41,19 @@ import java.util.function.Supplier;
 /// @param names generates idempotency keys
 record RemoteKeys(Remote remote, Supplier<String> names) {
 
-    private static final Parts.Kind<RangeRequest, RangeResponse> RANGE =
-            new Parts.Kind<>(
+    private static final ResumableEntries.Kind<RangeRequest, RangeResponse> RANGE =
+            new ResumableEntries.Kind<>(
                     KvGrpc.getRangeMethod(),
                     RangeResponse::getEntriesList,
                     RangeResponse::getRevision,
-                    Rest::of);
+                    ResumeRequests::of);
 
-    private static final Parts.Kind<QueryRequest, QueryResponse> QUERY =
-            new Parts.Kind<>(
+    private static final ResumableEntries.Kind<QueryRequest, QueryResponse> QUERY =
+            new ResumableEntries.Kind<>(
                     QueryGrpc.getQueryMethod(),
                     QueryResponse::getEntriesList,
                     QueryResponse::getRevision,
-                    Rest::of);
+                    ResumeRequests::of);
 
     Object answer(KeyRequest<?> request) {
         return switch (request) {
@@ -64,11 +64,13 @@ record RemoteKeys(Remote remote, Supplier<String> names) {
                     read(key, OptionalLong.of(revision), remote.budget());
             case KeyRequest.ReadAll(List<Key> keys) -> readAll(keys);
             case KeyRequest.ListRange(Range range) -> list(range);
-            case KeyRequest.StreamRange(Range range) -> Parts.stream(remote, RANGE, message(range));
+            case KeyRequest.StreamRange(Range range) ->
+                    ResumableEntries.stream(remote, RANGE, message(range));
             case KeyRequest.CountRange(Range range) ->
                     remote.read(KvGrpc.getCountMethod(), message(range)).getCount();
             case KeyRequest.Find(Query query) -> find(query);
-            case KeyRequest.StreamFound(Query query) -> Parts.stream(remote, QUERY, message(query));
+            case KeyRequest.StreamFound(Query query) ->
+                    ResumableEntries.stream(remote, QUERY, message(query));
             case KeyRequest.CountFound(Query query) ->
                     remote.read(QueryGrpc.getCountMethod(), message(query)).getCount();
             case KeyRequest.DeleteFound(Query query) ->

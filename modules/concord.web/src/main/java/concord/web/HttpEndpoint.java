@@ -8,7 +8,7 @@ import concord.core.spi.RequestObserver;
 import concord.web.grpc.GrpcServices;
 import concord.web.grpc.wire.GrpcConnections;
 import concord.web.grpc.wire.Method;
-import concord.web.http.Crowd;
+import concord.web.http.ConnectionLimiter;
 import concord.web.http.LingeringHttp1;
 import concord.web.http.MemoryBudget;
 import concord.web.http.Route;
@@ -138,9 +138,10 @@ final class HttpEndpoint implements Endpoint {
         var routes = new Routes(table, unrouted, observer, room, bodyMaxBytes, patience.body());
         leaveDeserializationAlone();
         int connectionsMax =
-                Crowd.limit(settings.get(HttpEndpointProvider.CONNECTIONS_MAX), tls.isPresent());
+                ConnectionLimiter.limit(
+                        settings.get(HttpEndpointProvider.CONNECTIONS_MAX), tls.isPresent());
         WebServerConfig.Builder config =
-                config(listen, connectionsMax + Crowd.PLACES_BEYOND, patience);
+                config(listen, connectionsMax + ConnectionLimiter.OVERFLOW_SLOTS, patience);
         tls.ifPresent(config::tls);
         // Helidon's plain socket needs one buffer less per connection, but is only usable without
         // TLS.
@@ -153,7 +154,8 @@ final class HttpEndpoint implements Endpoint {
                                 new SharedPort(
                                         http1(patience, bodyMaxBytes),
                                         grpc,
-                                        new Crowd(connectionsMax, tls.isPresent(), storeBytes)))
+                                        new ConnectionLimiter(
+                                                connectionsMax, tls.isPresent(), storeBytes)))
                         .directHandlers(unrouted.handlers())
                         .routing(HttpRouting.builder().any(routes::handle))
                         .build()

@@ -1,6 +1,6 @@
 package concord.web;
 
-import concord.web.http.Crowd;
+import concord.web.http.ConnectionLimiter;
 import concord.web.http.Drain;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataReader;
@@ -42,13 +42,16 @@ final class SharedPort implements ServerConnectionSelector {
 
     private final ServerConnectionSelector http1;
     private final ServerConnectionSelector http2;
-    private final Crowd crowd;
+    private final ConnectionLimiter limiter;
 
-    /// @param crowd counts the connections
-    SharedPort(ServerConnectionSelector http1, ServerConnectionSelector http2, Crowd crowd) {
+    /// @param limiter counts the connections
+    SharedPort(
+            ServerConnectionSelector http1,
+            ServerConnectionSelector http2,
+            ConnectionLimiter limiter) {
         this.http1 = http1;
         this.http2 = http2;
-        this.crowd = crowd;
+        this.limiter = limiter;
     }
 
     @Override
@@ -88,15 +91,15 @@ final class SharedPort implements ServerConnectionSelector {
 
         @Override
         public void handle(Limit limit) throws InterruptedException {
-            try (Crowd.Place place = crowd.enter()) {
-                isBeyond = place.isBeyond();
+            try (ConnectionLimiter.Slot slot = limiter.enter()) {
+                isBeyond = slot.isBeyond();
                 waiting = Thread.currentThread();
                 if (closed) {
                     return;
                 }
                 ServerConnectionSelector selector = selector();
                 if (isBeyond && selector.equals(http2)) {
-                    refuse(place.refusal());
+                    refuse(slot.refusal());
                     return;
                 }
                 waiting = null;
@@ -106,7 +109,7 @@ final class SharedPort implements ServerConnectionSelector {
                     return;
                 }
                 if (isBeyond) {
-                    place.during(() -> connection.handle(limit));
+                    slot.during(() -> connection.handle(limit));
                 } else {
                     connection.handle(limit);
                 }

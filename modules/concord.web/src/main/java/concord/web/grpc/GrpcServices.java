@@ -12,7 +12,7 @@ import concord.proto.v1.LeaseProto;
 import concord.proto.v1.QueryProto;
 import concord.proto.v1.WatchProto;
 import concord.web.grpc.wire.Method;
-import concord.web.http.Crowd;
+import concord.web.http.ConnectionLimiter;
 import io.grpc.health.v1.HealthProto;
 import io.grpc.reflection.v1.ServerReflectionProto;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class GrpcServices {
 
     /// The maximum number of watches. An idle watch uses as much memory as a connection, and
     /// watches get half of the connections' budget.
-    private static final int WATCHES_MAX = Crowd.limit(Integer.MAX_VALUE, false) / 2;
+    private static final int WATCHES_MAX = ConnectionLimiter.limit(Integer.MAX_VALUE, false) / 2;
 
     private GrpcServices() {}
 

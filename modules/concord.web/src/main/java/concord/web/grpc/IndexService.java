@@ -81,8 +81,8 @@ final class IndexService {
         long revision = request.hasRevision() ? request.getRevision() : newest(store);
         // Reading the latest revision has already passed the read barrier.
         Store waited = request.hasRevision() ? store : store.reading(Consistency.EVENTUAL);
-        Parts parts =
-                new Parts(
+        EntryBatcher parts =
+                new EntryBatcher(
                         false,
                         entries ->
                                 answers.accept(

@@ -190,8 +190,8 @@ final class KvService {
         Range range = Ranges.range(request);
         Store store = members.store(call, request.getConsistency());
         Pages pages = new Pages(store, range);
-        Parts parts =
-                new Parts(
+        EntryBatcher parts =
+                new EntryBatcher(
                         range.keysOnly(),
                         entries ->
                                 answers.accept(

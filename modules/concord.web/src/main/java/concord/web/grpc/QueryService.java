@@ -52,8 +52,8 @@ final class QueryService {
         Store store = members.store(call, request.getConsistency());
         Page page = store.query(query.limit(limit <= LARGEST_PAGE ? limit : Range.PAGE_ENTRIES));
         long revision = page.revision();
-        Parts parts =
-                new Parts(
+        EntryBatcher parts =
+                new EntryBatcher(
                         query.keysOnly(),
                         entries ->
                                 answers.accept(
@@ -75,7 +75,8 @@ final class QueryService {
     }
 
     /// @return the last key sent, if more entries follow
-    private static Optional<Key> rest(Call call, Store store, Query wider, int left, Parts parts) {
+    private static Optional<Key> rest(
+            Call call, Store store, Query wider, int left, EntryBatcher parts) {
         try (ExpiringStream<Entry> entries = new ExpiringStream<>(store.stream(wider))) {
             Entry entry = null;
             for (int more = left; more > 0 && entries.hasNext(); more--) {

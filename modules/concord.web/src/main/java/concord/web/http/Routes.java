@@ -189,7 +189,7 @@ public final class Routes {
             answer = answer.asOneOfMany();
         } else if (closing
                 || (unread && answer.body() instanceof Body.Live)
-                || Crowd.exceeded() > 0
+                || ConnectionLimiter.exceeded() > 0
                 || asksToClose(request)
                 || RequestTimeouts.isFromOldClient()
                 || (unread && isEndless(request))) {
@@ -277,11 +277,12 @@ public final class Routes {
 
     private RouteMatch matchRoute(ServerRequest request) {
         HttpPrologue prologue = request.prologue();
-        int exceeded = Crowd.exceeded();
+        int exceeded = ConnectionLimiter.exceeded();
         boolean isAlwaysServed =
                 prologue.method().equals(Method.DELETE) || path(prologue).startsWith(Route.HEALTH);
         if (exceeded > 0 && !isAlwaysServed) {
-            return refusal(UNKNOWN, new ConcordException.Unavailable(Crowd.refusal(exceeded)));
+            return refusal(
+                    UNKNOWN, new ConcordException.Unavailable(ConnectionLimiter.refusal(exceeded)));
         }
         if (prologue.fragment().hasValue()) {
             return refusal(

@@ -24,7 +24,7 @@ import java.util.stream.StreamSupport;
 ///
 /// An interrupted stream resumes after the last entry received, at the same revision and on another
 /// server if there is one. No entry is skipped or repeated.
-final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
+final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
 
     private static final System.Logger LOG = System.getLogger("concord.client");
 
@@ -57,7 +57,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
     private Progress progress = new Progress(0, ByteString.EMPTY, 0);
     private boolean over;
 
-    private Parts(Remote remote, Kind<Q, R> kind, Q asked) {
+    private ResumableEntries(Remote remote, Kind<Q, R> kind, Q asked) {
         super(Long.MAX_VALUE, ORDERED | DISTINCT | NONNULL);
         this.remote = remote;
         this.kind = kind;
@@ -70,7 +70,7 @@ final class Parts<Q, R> extends Spliterators.AbstractSpliterator<Entry> {
     ///
     /// @return a stream that must be closed or fully consumed
     static <Q, R> Stream<Entry> stream(Remote remote, Kind<Q, R> kind, Q asked) {
-        var parts = new Parts<>(remote, kind, asked);
+        var parts = new ResumableEntries<>(remote, kind, asked);
         return StreamSupport.stream(parts, false).onClose(parts::close);
     }
 

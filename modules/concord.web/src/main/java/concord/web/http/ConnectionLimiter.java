@@ -9,10 +9,10 @@ import java.util.function.LongSupplier;
 /// A few connections over the limit are accepted for one response each. Health probes and deletes
 /// therefore still work, and other requests get an overload error. If probes had to wait, a
 /// supervisor would restart a healthy member.
-public final class Crowd {
+public final class ConnectionLimiter {
 
     /// The number of connections accepted over the limit.
-    public static final int PLACES_BEYOND = 64;
+    public static final int OVERFLOW_SLOTS = 64;
 
     /// The minimum memory use of an open connection, including one with an idle watch.
     private static final int BYTES = 13 << 10;
@@ -23,7 +23,7 @@ public final class Crowd {
     /// The number of connections allowed even when the heap is full.
     private static final int ALWAYS = 64;
 
-    private static final ScopedValue<Place> BEYOND = ScopedValue.newInstance();
+    private static final ScopedValue<Slot> BEYOND = ScopedValue.newInstance();
 
     private final int max;
     private final int bytes;
@@ -32,7 +32,7 @@ public final class Crowd {
 
     /// @param max the limit, excluding overflow connections
     /// @param storeBytes the current memory use of the store
-    public Crowd(int max, boolean tls, LongSupplier storeBytes) {
+    public ConnectionLimiter(int max, boolean tls, LongSupplier storeBytes) {
         this.max = max;
         this.bytes = tls ? TLS_BYTES : BYTES;
         this.storeBytes = storeBytes;
@@ -52,8 +52,8 @@ public final class Crowd {
     }
 
     /// Counts a connection until the returned slot is closed.
-    public Place enter() {
-        return new Place(open.incrementAndGet(), max());
+    public Slot enter() {
+        return new Slot(open.incrementAndGet(), max());
     }
 
     /// Returns the limit that this thread's connection exceeds, or 0 if it is within the limit.
@@ -62,12 +62,12 @@ public final class Crowd {
     }
 
     /// The slot of one connection.
-    public final class Place implements AutoCloseable {
+    public final class Slot implements AutoCloseable {
 
         private final boolean isBeyond;
         private final int max;
 
-        private Place(int number, int max) {
+        private Slot(int number, int max) {
             this.isBeyond = number > max;
             this.max = max;
         }
@@ -89,7 +89,7 @@ public final class Crowd {
 
         /// Returns the error message for the client.
         public String refusal() {
-            return Crowd.refusal(max);
+            return ConnectionLimiter.refusal(max);
         }
 
         @Override

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /// Batches entries into messages large enough to be efficient, but below gRPC's default receive
 /// limit of 4 MiB. An oversized value gets its own message.
-final class Parts {
+final class EntryBatcher {
 
     private static final int ENOUGH_BYTES = 64 << 10;
 
@@ -18,7 +18,7 @@ final class Parts {
     private int bytes;
 
     /// @param full receives each full batch
-    Parts(boolean keysOnly, Consumer<List<concord.proto.v1.Entry>> full) {
+    EntryBatcher(boolean keysOnly, Consumer<List<concord.proto.v1.Entry>> full) {
         this.keysOnly = keysOnly;
         this.full = full;
     }

@@ -7,13 +7,13 @@ import concord.proto.v1.RangeRequest;
 import java.util.Optional;
 
 /// Builds the requests that resume interrupted streams.
-final class Rest {
+final class ResumeRequests {
 
-    private Rest() {}
+    private ResumeRequests() {}
 
     /// Resumes a range. The new server may lag behind the previous one, so it must first catch up
     /// to the revision.
-    static Optional<RangeRequest> of(RangeRequest asked, Parts.Progress progress) {
+    static Optional<RangeRequest> of(RangeRequest asked, ResumableEntries.Progress progress) {
         var rest = asked.toBuilder().setRevision(progress.revision());
         rest.setConsistency(Consistency.CONSISTENCY_STRONG);
         int left = asked.getLimit() - progress.count();
@@ -27,7 +27,7 @@ final class Rest {
     }
 
     /// Resumes a query.
-    static Optional<QueryRequest> of(QueryRequest asked, Parts.Progress progress) {
+    static Optional<QueryRequest> of(QueryRequest asked, ResumableEntries.Progress progress) {
         var rest = asked.toBuilder().setRevision(progress.revision());
         rest.setConsistency(Consistency.CONSISTENCY_STRONG);
         int left = asked.getLimit() - progress.count();
@@ -41,7 +41,7 @@ final class Rest {
     }
 
     /// Resumes an index lookup, which is not in key order.
-    static Optional<LookupRequest> of(LookupRequest asked, Parts.Progress progress) {
+    static Optional<LookupRequest> of(LookupRequest asked, ResumableEntries.Progress progress) {
         return Optional.of(
                 asked.toBuilder()
                         .setRevision(progress.revision())

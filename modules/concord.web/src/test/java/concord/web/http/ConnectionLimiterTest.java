@@ -7,17 +7,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /// How many connections there may be beside a store.
-class CrowdTest {
+class ConnectionLimiterTest {
 
     private static final long HEAP = Runtime.getRuntime().maxMemory();
 
     private final AtomicLong store = new AtomicLong();
-    private final Crowd crowd = new Crowd(1_000_000, false, store::get);
+    private final ConnectionLimiter limiter = new ConnectionLimiter(1_000_000, false, store::get);
 
     private boolean hasRoomFor(int connections) {
         boolean isBeyond = false;
         for (int i = 0; i < connections; i++) {
-            isBeyond = crowd.enter().isBeyond();
+            isBeyond = limiter.enter().isBeyond();
         }
         return !isBeyond;
     }
@@ -27,15 +27,15 @@ class CrowdTest {
         int half = (int) (HEAP / 2 / (13 << 10));
         assertTrue(hasRoomFor(half));
         store.set(HEAP / 2);
-        assertTrue(crowd.enter().isBeyond());
+        assertTrue(limiter.enter().isBeyond());
         store.set(0);
-        assertFalse(crowd.enter().isBeyond());
+        assertFalse(limiter.enter().isBeyond());
     }
 
     @Test
     void thereIsRoomForAFewHoweverFullItIs() {
         store.set(HEAP);
         assertTrue(hasRoomFor(64));
-        assertTrue(crowd.enter().isBeyond());
+        assertTrue(limiter.enter().isBeyond());
     }
 }
