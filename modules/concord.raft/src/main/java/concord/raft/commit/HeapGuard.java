@@ -73,6 +73,8 @@ public final class HeapGuard implements AutoCloseable {
                 + " such as CONCORD_JAVA_OPTS=-Xmx2g";
     }
 
+    /// Checks that there is enough free heap.
+    ///
     /// @throws ConcordException.Overloaded while the heap is full
     public void requireRoom() {
         String why = full;

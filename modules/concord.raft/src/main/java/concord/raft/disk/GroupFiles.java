@@ -49,6 +49,8 @@ public final class GroupFiles {
         directory.noteGroup(cluster);
     }
 
+    /// Checks that none of the group's files is missing.
+    ///
     /// @throws ConcordException.OpenFailed if files were lost
     public void requireAll() throws IOException {
         ReceivedSnapshots received = new ReceivedSnapshots(group);
