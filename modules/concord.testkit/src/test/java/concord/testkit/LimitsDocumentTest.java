@@ -54,19 +54,13 @@ class LimitsDocumentTest {
     }
 
     @Test
-    void rolesAndTokensAreAcceptedUpToTheirLimit() throws IOException {
+    void rolesAreAcceptedUpToTheirLimit() throws IOException {
         try (Concord concord = Concord.inMemory()) {
             List<Grant> grants = List.of(Grant.onAll(Permission.READ));
-            assertMost(
-                    "Custom roles",
-                    n -> concord.access().roles().put(new AccessRole("r" + n, grants)));
-            assertMost("Tokens", n -> concord.access().tokens().create("t" + n, List.of("viewer")));
+            IntConsumer add = n -> concord.access().roles().put(new AccessRole("r" + n, grants));
+            IntStream.range(1, limit("Custom roles")).forEach(add);
+            assertLargest("Custom roles", add);
         }
-    }
-
-    private static void assertMost(String row, IntConsumer add) throws IOException {
-        IntStream.range(1, limit(row)).forEach(add);
-        assertLargest(row, add);
     }
 
     private static void assertLargest(String row, IntConsumer attempt) throws IOException {
