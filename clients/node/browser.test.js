@@ -1,13 +1,8 @@
 // What a browser does with the server: Swagger UI, and a watch by EventSource.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {chromium} from 'playwright-core';
+import {launchChromium} from './chromium.js';
 import {Server} from './server.js';
-
-const QUIET = [
-  '--no-sandbox', '--disable-quic', '--no-first-run', '--disable-background-networking',
-  '--disable-component-update', '--disable-sync',
-];
 
 let server;
 let guarded;
@@ -16,10 +11,7 @@ let browser;
 before(async () => {
   server = await new Server().start();
   guarded = await new Server('the root token of the test, which is long enough'.replaceAll(' ', '-')).start();
-  browser = await chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-    args: QUIET,
-  });
+  browser = await launchChromium();
 });
 
 after(async () => {

@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 
-const launcher = fileURLToPath(new URL('../../jlink/target/image/bin/concord', import.meta.url));
+export const launcher = fileURLToPath(new URL('../../jlink/target/image/bin/concord', import.meta.url));
 
 export class Server {
   #directory = mkdtempSync(join(tmpdir(), 'concord-node-'));
@@ -13,19 +13,28 @@ export class Server {
   #port = 0;
   #environment;
   #headers;
+  #options;
 
   /** Where it is, such as `http://127.0.0.1:40123`. */
   address;
 
-  /** One whose root token is this, or that wants none. */
-  constructor(rootToken) {
+  /** Auth is on if there is a root token. `options` are further arguments of `concord start`. */
+  constructor(rootToken, options = []) {
+    this.#options = options;
     this.#environment = rootToken ? {CONCORD_AUTH_ENABLED: 'true', CONCORD_ROOT_TOKEN: rootToken} : {};
     this.#headers = rootToken ? {Authorization: `Bearer ${rootToken}`} : {};
   }
 
-  /** Starts it, at the second time on the port that it had. */
+  /** Starts it and waits until it accepts requests. A restart uses the same port. */
   async start() {
-    this.#process = spawn(launcher, ['start', '--http-port', String(this.#port)], {
+    await this.launch();
+    while (!(await this.#isLetIn())) await new Promise(resolve => setTimeout(resolve, 50));
+    return this;
+  }
+
+  /** Starts it and waits until it listens. */
+  async launch() {
+    this.#process = spawn(launcher, ['start', '--http-port', String(this.#port), ...this.#options], {
       cwd: this.#directory,
       env: {...process.env, ...this.#environment},
     });
@@ -33,7 +42,7 @@ export class Server {
     this.address = await new Promise((resolve, reject) => {
       const hear = chunk => {
         said += chunk;
-        const found = said.match(/listens +(http:\/\/127\.0\.0\.1:(\d+))/);
+        const found = said.match(/listens +(https?:\/\/127\.0\.0\.1:(\d+))/);
         if (found) {
           this.#port = Number(found[2]);
           resolve(found[1]);
@@ -43,20 +52,19 @@ export class Server {
       this.#process.stderr.on('data', hear);
       this.#process.on('exit', code => reject(new Error(`the server ended with ${code}: ${said}`)));
     });
-    while (!(await this.#isLetIn())) await new Promise(resolve => setTimeout(resolve, 50));
-    return this;
   }
 
-  /** A root token counts when the cluster's first leader has made it. */
+  /** The root token is valid once the first leader has stored it. */
   async #isLetIn() {
     const {ok, status} = await fetch(`${this.address}/api/v1/status`, {headers: this.#headers});
     if (ok) return true;
-    if (status === 401 || status === 503) return false;
+    if ([401, 429, 503, 504].includes(status)) return false;
     throw new Error(`${this.address} answered ${status}: is it the address that serves HTTP?`);
   }
 
   /** kill -9. */
   async kill() {
+    if (!this.#process || this.#process.exitCode !== null || this.#process.signalCode) return;
     const exited = new Promise(resolve => this.#process.on('exit', resolve));
     this.#process.kill('SIGKILL');
     await exited;
@@ -75,7 +83,7 @@ export class Server {
     const answer = await fetch(`${this.address}/api/v1${path}`, {
       method,
       headers: {...this.#headers, 'Content-Type': 'application/json'},
-      body: body && JSON.stringify(body),
+      body: typeof body === 'string' ? body : JSON.stringify(body),
     });
     if (!answer.ok) throw new Error(await answer.text());
     return (await answer.json()).data;

@@ -46,7 +46,9 @@ function Shell({signOut}) {
   const page = PAGES.find(({id}) => id === route.page) ?? PAGES[0];
   const main = useRef();
   const {status, error} = session;
-  const isRefused = error?.code === 'UNAUTHORIZED';
+  // After many failed logins from one address, a missing token is refused as OVERLOADED.
+  const isRefused =
+    error?.code === 'UNAUTHORIZED' || (error?.code === 'OVERLOADED' && !token.get());
 
   useEffect(() => {
     if (isRefused) signOut(error.message);

@@ -1,0 +1,176 @@
+// Accessibility, administration and failures, against a cluster of three. The tests run in order,
+// and the last ones take the cluster apart.
+import assert from 'node:assert/strict';
+import {spawn} from 'node:child_process';
+import {test} from 'node:test';
+import {launcher} from '../server.js';
+import {eventually, ROOT} from './support/cluster.js';
+import {look, TOUR} from './support/demo.js';
+import {fixture} from './support/fixture.js';
+
+const {cluster, call, open} = fixture();
+
+test('axe-core finds nothing on any page, light and wide or dark and narrow', async t => {
+  const tab = await open(t, 'a-wrong-token');
+  await tab.page.locator('.sign-in [role=alert]').waitFor();
+  await tab.assertAccessible('sign-in');
+  await tab.signIn(ROOT);
+  for (const [name, step] of Object.entries(TOUR)) {
+    await step(tab);
+    await look(tab, 'dark', 320);
+    await tab.assertAccessible(`${name}, dark`);
+    await look(tab, 'light', 1360);
+    await tab.assertAccessible(`${name}, light`);
+  }
+});
+
+test('a dialog works by keyboard and returns the focus', async t => {
+  const tab = await open(t);
+  const {keyboard} = tab.page;
+  await tab.page.getByRole('link', {name: 'Indexes'}).press('Enter');
+  await tab.see('by-zone', tab.page.locator('main:focus'));
+  await keyboard.press('Tab');
+  await keyboard.press('Enter');
+  await tab.dialog.waitFor();
+  await keyboard.type('typed');
+  await keyboard.press('Tab');
+  await keyboard.type('/typed\n');
+  await tab.texts('td b', ['by-zone', 'typed']);
+  await tab.texts(':focus', ['New index']);
+});
+
+test('a limited token is offered only what it may do, until it is revoked', async t => {
+  const admin = await open(t);
+  await admin.go('access');
+  await admin.act('New role', {Name: 'reader', Prefix: 'services/'});
+  await admin.row('Roles', 'read on services/').waitFor();
+  const issued = await admin.act('New token', {Name: 'limited', reader: true});
+  const tab = await open(t, issued.match(/(ccd_.+)Copy$/)[1]);
+  await tab.texts('.sidebar a', [
+    'Overview',
+    'Keys',
+    'Live',
+    'Query',
+    'Locks and leases',
+    'Indexes',
+    'Members',
+  ]);
+  await tab.follow('Keys');
+  await tab.texts('.tree code', ['services/']);
+  await tab.follow('services/');
+  await tab.follow('cart');
+  await tab.texts('.heading .row button', ['Download']);
+  const pages = {
+    members: 'follower',
+    indexes: 'by-zone',
+    locks: 'Time left',
+    backups: 'no permission',
+  };
+  for (const [page, text] of Object.entries(pages)) {
+    await tab.go(page);
+    await tab.see(text);
+    await tab.texts('main :is(button, [role=alert])', []);
+  }
+
+  await admin.act('Edit', {write: true}, admin.row('Roles', 'reader'));
+  await tab.go('keys', {key: 'services/cart'});
+  await tab.page.reload();
+  await tab.texts('.heading .row button', ['New key', 'Edit', 'Touch', 'Download']);
+  assert.deepEqual(await tab.page.evaluate(() => [localStorage.length, document.cookie]), [0, '']);
+
+  await admin.act('Revoke', {}, admin.row('Tokens', 'limited'));
+  await tab.texts('h1', ['Sign in']);
+  assert.equal(await tab.page.evaluate(() => sessionStorage.length), 0);
+  await admin.act('Delete', {}, admin.row('Roles', 'reader'));
+  await assert.rejects(call('GET', '/roles/reader'), /NOT_FOUND/);
+});
+
+test('revoking the holder passes a lock to a waiting `concord lock`', async t => {
+  const env = {
+    ...process.env,
+    CONCORD_TOKEN: ROOT,
+    CONCORD_ENDPOINT: cluster.members.n1.address,
+    CONCORD_TIMEOUT: '60s',
+  };
+  const client = spawn(launcher, ['lock', '--ttl', '10m', 'nightly-report', 'cat'], {env});
+  t.after(() => {
+    client.stdin.end();
+    client.kill('SIGKILL');
+  });
+  const tab = await open(t);
+  await tab.go('locks');
+  const waiter = tab.row('Locks', 'cat');
+  await tab.see('waits behind 2', waiter);
+  await tab.act('Revoke', {}, tab.row('Locks', 'worker-2'));
+  const revokedAfter = Math.floor(Date.now() / 1000) * 1000;
+  await tab.act('Revoke', {}, tab.row('Locks', 'worker-1'));
+  await tab.see('holds', waiter);
+  await tab.see(/\d\d:\d\d/, waiter);
+  const [since, fencingToken] = (await waiter.locator('td').allTextContents()).slice(4);
+  const {entries} = await call('GET', '/kv?prefix=locks/');
+  assert.ok(new Date(since) >= revokedAfter, since);
+  assert.equal(Number(fencingToken), entries[0].create_revision);
+  await waiter.getByRole('link').click();
+  await tab.see(entries[0].key);
+  assert.match(await tab.act('Grant lease', {'Time to live in seconds': '86400'}), /Granted/);
+  await tab.act('Renew', {}, tab.row('Leases', '1 d 0 h'));
+});
+
+test('backups are created, downloaded, verified and restored', async t => {
+  const tab = await open(t);
+  await tab.go('backups');
+  await tab.act('Create backup');
+  assert.match(await tab.act('Verify', {}, tab.rows('Backups').nth(1)), /intact/);
+  assert.equal(await tab.act('Delete old backups'), 'Deleted 0 backups.');
+  const file = {'Backup file': await tab.download(() => tab.act('Download backup'))};
+  assert.match(await tab.act('Verify a file', file), /intact/);
+  await call('PUT', '/kv/later', {value: 1});
+  await tab.click('Restore a file');
+  await tab.submit(file);
+  await tab.dialog.locator('input:invalid:focus').waitFor();
+  await tab.submit({'Type “restore” to confirm': 'restore'});
+  await tab.see(/Restored \d+ keys/);
+  await assert.rejects(call('GET', '/kv/later'), /NOT_FOUND/);
+});
+
+test('members are added, compared, removed and made leader', async t => {
+  const address = await cluster.startSpare('n4');
+  const tab = await open(t);
+  await tab.go('members');
+  await tab.act('Add member', {Id: 'n4', 'Raft address': address});
+  await tab.texts('td b', ['n1', 'n2', 'n3', 'n4']);
+  assert.match(await tab.act('Compare states'), /agree/);
+  await tab.act('Remove', {'Type “remove” to confirm': 'remove'}, tab.row('Members', 'n4'));
+  await tab.texts('td b', ['n1', 'n2', 'n3']);
+  await cluster.members.n4.kill();
+  const id = await tab.row('Members', 'follower').first().locator('b').textContent();
+  await tab.act('Make leader', {}, tab.row('Members', id));
+  await tab.see(/^leader$/, tab.row('Members', id));
+});
+
+test('the overview follows the loss of the leader, of the quorum and of its own member', async t => {
+  const leader = await eventually(
+    async () => (await call('GET', '/cluster/members')).members.find(it => it.role === 'leader').id,
+  );
+  const [own, other] = ['n1', 'n2', 'n3'].filter(id => id !== leader);
+  const [tab, live] = [await open(t, ROOT, own), await open(t, ROOT, own)];
+  await live.go('live');
+  await live.see('Watching');
+  await tab.see('3 of 3 voters respond');
+
+  await cluster.members[leader].kill();
+  await tab.see('unreachable', tab.row('Members', leader));
+  await tab.see(`2 of 3 voters respond; no more may fail. Start ${leader}`);
+  await tab.see(new RegExp(`(${own}|${other}) became leader`), tab.rows('Events').first());
+  await eventually(() => cluster.members[own].put('after-failover', 1));
+  await live.see('after-failover');
+
+  await cluster.members[other].kill();
+  await tab.page.reload();
+  await tab.see('Start the missing members');
+  await tab.texts('.verdict', ['Unhealthy']);
+  await tab.assertAccessible();
+
+  await cluster.members[own].kill();
+  await tab.see('The member does not respond');
+});
