@@ -9,7 +9,7 @@ const server = new Server(undefined, options());
 try {
   await server.start();
   const runs = [];
-  while (runs.length < 7) runs.push(await firstView(browser, server.address));
+  while (runs.length < 7) runs.push(await firstView(browser, server.address, 3000));
   console.table(runs);
   console.log('median:', runs.sort((a, b) => a.millis - b.millis)[3]);
 } finally {

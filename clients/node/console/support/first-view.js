@@ -1,7 +1,8 @@
 // Loads the overview with an empty cache and reports its size and time.
 import {PATIENCE_MS} from './cluster.js';
 
-export async function firstView(browser, address) {
+/** `settleMs` lets the new window finish opening, which would otherwise compete for the CPU. */
+export async function firstView(browser, address, settleMs = 0) {
   const page = await browser.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   // The view is complete in the first frame that has the charts and the events.
@@ -11,6 +12,7 @@ export async function firstView(browser, address) {
       requestAnimationFrame(() => (isThere ? resolve(performance.now()) : check(resolve)));
     });
   });
+  await page.waitForTimeout(settleMs);
   await page.goto(`${address}/console`);
   const result = await page.evaluate(async () => {
     const millis = Math.round(await window.complete);
