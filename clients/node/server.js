@@ -7,6 +7,8 @@ import {fileURLToPath} from 'node:url';
 
 export const launcher = fileURLToPath(new URL('../../jlink/target/image/bin/concord', import.meta.url));
 
+const START_LIMIT_MS = 240_000;
+
 export class Server {
   #directory = mkdtempSync(join(tmpdir(), 'concord-node-'));
   #process;
@@ -28,7 +30,11 @@ export class Server {
   /** Starts it and waits until it accepts requests. A restart uses the same port. */
   async start() {
     await this.launch();
-    while (!(await this.#isLetIn())) await new Promise(resolve => setTimeout(resolve, 50));
+    const deadline = Date.now() + START_LIMIT_MS;
+    while (!(await this.#isLetIn())) {
+      if (Date.now() > deadline) throw new Error(`${this.address} does not accept requests`);
+      await new Promise(resolve => setTimeout(resolve, 50));
+    }
     return this;
   }
 
@@ -40,6 +46,7 @@ export class Server {
     });
     let said = '';
     this.address = await new Promise((resolve, reject) => {
+      setTimeout(() => reject(new Error(`the server did not listen: ${said}`)), START_LIMIT_MS).unref();
       const hear = chunk => {
         said += chunk;
         const found = said.match(/listens +(https?:\/\/127\.0\.0\.1:(\d+))/);
