@@ -7,6 +7,7 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationObserver;
 import concord.core.spi.OperatorPage;
+import concord.core.spi.StoreMemory;
 import concord.core.spi.Vitals;
 import java.io.IOException;
 import java.io.Writer;
@@ -40,11 +41,14 @@ final class Recorder implements Observer, OperatorPage {
     public void serving(Concord concord) {
         var _ =
                 timer.scheduleWithFixedDelay(
-                        () -> sample(concord.vitals()), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+                        () -> sample(concord.vitals(), concord.memory()),
+                        0,
+                        INTERVAL_SECONDS,
+                        TimeUnit.SECONDS);
     }
 
     /// Ends a sampling interval. Runs on the timer thread only.
-    private void sample(Vitals vitals) {
+    private void sample(Vitals vitals, StoreMemory memory) {
         long now = System.nanoTime();
         Latencies.Summary traffic = operations.drain();
         ObjectNode sample =
@@ -55,8 +59,8 @@ final class Recorder implements Observer, OperatorPage {
                         .put("p99_us", traffic.p99Micros())
                         .put("commit_p50_us", commits.drain().p50Micros())
                         .put("keys", vitals.status().keys())
-                        .put("store_bytes", vitals.heldBytes())
-                        .put("store_max_bytes", vitals.storeMaxBytes())
+                        .put("store_bytes", memory.heldBytes())
+                        .put("store_max_bytes", memory.maxBytes())
                         .put("history_bytes", vitals.historyBytes());
         host.measure(sample);
         samples.add(sample);

@@ -15,6 +15,7 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperatorPage;
 import concord.core.spi.RequestObserver;
+import concord.core.spi.StoreMemory;
 import concord.core.spi.Surroundings;
 import concord.core.spi.Vitals;
 import java.nio.file.Path;
@@ -271,6 +272,11 @@ public final class Concord implements AutoCloseable {
     /// The member's current statistics. No other member is contacted.
     public Vitals vitals() {
         return member.vitals();
+    }
+
+    /// The store's memory and its limit.
+    public StoreMemory memory() {
+        return member.memory();
     }
 
     /// Starts the installed servers, such as `concord.web`, with this member's settings. They stop

@@ -57,8 +57,8 @@ class FullStoreTest {
                 }) {
             assertTrue(message.contains(part), message);
         }
-        assertTrue(concord.vitals().heldBytes() <= MAX_BYTES);
-        assertEquals(MAX_BYTES, concord.vitals().storeMaxBytes());
+        assertTrue(concord.memory().heldBytes() <= MAX_BYTES);
+        assertEquals(MAX_BYTES, concord.memory().maxBytes());
     }
 
     @Test
@@ -85,7 +85,7 @@ class FullStoreTest {
         for (int i = 0; i < 2_000; i++) {
             store.put("same", noise(10_000));
         }
-        assertTrue(concord.vitals().heldBytes() < 1 << 20);
+        assertTrue(concord.memory().heldBytes() < 1 << 20);
     }
 
     @Test

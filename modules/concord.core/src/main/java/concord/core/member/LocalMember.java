@@ -28,6 +28,7 @@ import concord.core.spi.Arrival;
 import concord.core.spi.Engine;
 import concord.core.spi.MemoryBounds;
 import concord.core.spi.Observer;
+import concord.core.spi.StoreMemory;
 import concord.core.spi.Surroundings;
 import concord.core.spi.Vitals;
 import concord.core.store.Calls;
@@ -238,18 +239,22 @@ public final class LocalMember implements AutoCloseable {
 
     /// The figures of the member, without asking another one.
     public Vitals vitals() {
-        MemoryBounds bounds = engine.bounds(MemoryBounds.of(settings));
+
         return new Vitals(
                 status(),
                 machine.oldestRevision(),
                 machine.historyBytes(),
-                machine.heldBytes(bounds.historyBytes()),
-                bounds.storeBytes(),
                 machine.expiredKeys(),
                 watches.size(),
                 watches.lag(),
                 observers.trail().map(trail -> trail.counts()),
                 membersIfLeader());
+    }
+
+    /// The store's memory and its limit.
+    public StoreMemory memory() {
+        MemoryBounds bounds = engine.bounds(MemoryBounds.of(settings));
+        return new StoreMemory(machine.heldBytes(bounds.historyBytes()), bounds.storeBytes());
     }
 
     private List<Member> membersIfLeader() {

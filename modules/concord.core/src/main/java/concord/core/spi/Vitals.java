@@ -11,8 +11,6 @@ import java.util.Optional;
 /// @param status the member's status
 /// @param oldestRevision the oldest available revision
 /// @param historyBytes the estimated memory used by the history
-/// @param heldBytes the estimated memory used by the store, excluding the history
-/// @param storeMaxBytes the cluster-wide limit on `heldBytes`
 /// @param expiredKeys the number of keys expired since the state was last loaded
 /// @param watchers the number of open watches
 /// @param watchLag the lag of the slowest watch, in revisions
@@ -22,8 +20,6 @@ public record Vitals(
         Status status,
         long oldestRevision,
         long historyBytes,
-        long heldBytes,
-        long storeMaxBytes,
         long expiredKeys,
         int watchers,
         long watchLag,
@@ -33,28 +29,5 @@ public record Vitals(
     /// Keeps a copy of the list.
     public Vitals {
         members = List.copyOf(members);
-    }
-
-    /// Creates statistics with `heldBytes` and `storeMaxBytes` set to 0.
-    public Vitals(
-            Status status,
-            long oldestRevision,
-            long historyBytes,
-            long expiredKeys,
-            int watchers,
-            long watchLag,
-            Optional<AuditCounts> audit,
-            List<Member> members) {
-        this(
-                status,
-                oldestRevision,
-                historyBytes,
-                0,
-                0,
-                expiredKeys,
-                watchers,
-                watchLag,
-                audit,
-                members);
     }
 }

@@ -3,6 +3,7 @@ package concord.telemetry.metrics;
 import concord.core.Role;
 import concord.core.Status;
 import concord.core.audit.AuditCounts;
+import concord.core.spi.StoreMemory;
 import concord.core.spi.Vitals;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class MemberMetrics {
         gauge(all, "concord_raft_is_leader", "1 if this member is the leader.", leads ? 1 : 0);
     }
 
-    static List<MetricFamilySamples> collect(Vitals vitals) {
+    static List<MetricFamilySamples> collect(Vitals vitals, StoreMemory memory) {
         Status status = vitals.status();
         List<MetricFamilySamples> all = new ArrayList<>();
         ready(all, status.ready());
@@ -44,13 +45,13 @@ final class MemberMetrics {
                 all,
                 "concord_store_memory_bytes",
                 "Estimated heap used by the store, excluding history.",
-                vitals.heldBytes());
+                memory.heldBytes());
         gauge(
                 all,
                 "concord_store_memory_max_bytes",
                 "Memory limit of the store on every member; above it, only writes that free memory"
                         + " are accepted.",
-                vitals.storeMaxBytes());
+                memory.maxBytes());
         gauge(all, "concord_store_revision", "Current revision of the store.", status.revision());
         gauge(
                 all,

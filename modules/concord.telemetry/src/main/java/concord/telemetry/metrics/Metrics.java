@@ -55,7 +55,7 @@ final class Metrics implements Observer, OperatorPage {
             all.addAll(events.collect());
             Concord of = member;
             if (of != null) {
-                all.addAll(MemberMetrics.collect(of.vitals()));
+                all.addAll(MemberMetrics.collect(of.vitals(), of.memory()));
                 all.add(backupInterval(of.settings()));
             } else {
                 all.addAll(MemberMetrics.opening());

@@ -17,6 +17,7 @@ import concord.core.audit.AuditCounts;
 import concord.core.spi.Arrival;
 import concord.core.spi.Event;
 import concord.core.spi.RequestObserver;
+import concord.core.spi.StoreMemory;
 import concord.core.spi.Surroundings;
 import concord.core.spi.TraceContext;
 import concord.core.spi.Vitals;
@@ -311,7 +312,7 @@ class MetricsTest {
     }
 
     private static List<String> audit(Vitals vitals) {
-        return MemberMetrics.collect(vitals).stream()
+        return MemberMetrics.collect(vitals, new StoreMemory(0, 0)).stream()
                 .flatMap(family -> family.samples.stream())
                 .filter(sample -> sample.name.startsWith("concord_audit_"))
                 .map(sample -> sample.name + " " + sample.value)
