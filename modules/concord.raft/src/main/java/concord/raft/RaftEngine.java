@@ -35,10 +35,6 @@ import concord.raft.peer.Leadership;
 import concord.raft.read.AppliedIndex;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
-
-import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +46,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
 
 /// The engine of a durable member: group committer, Ratis and state machine.
 ///

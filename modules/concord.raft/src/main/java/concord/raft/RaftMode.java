@@ -11,10 +11,6 @@ import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.TraceSteps;
 import concord.raft.form.CommonCapabilities;
 import concord.raft.read.AppliedIndex;
-
-import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
 
 /// The way Raft runs: standalone, or as a member of a networked cluster.
 interface RaftMode extends AutoCloseable {

@@ -5,12 +5,10 @@ import concord.raft.apply.LogClock;
 import concord.raft.commit.Router;
 import concord.raft.read.ReadBarrier;
 import concord.raft.server.RaftMember;
-
-import org.apache.ratis.server.RaftConfiguration;
-
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.RaftConfiguration;
 
 /// The part of [ClusterMode] that follows a Ratis server through its elections.
 abstract class RatisMode implements RaftMode, ReadBarrier.Raft {

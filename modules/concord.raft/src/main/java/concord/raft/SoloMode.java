@@ -23,18 +23,16 @@ import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.solo.SoloWriter;
-
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 
 /// Runs Raft standalone: the member opens no port and is its own majority.
 ///

@@ -9,16 +9,14 @@ import concord.core.spi.Event;
 import concord.core.spi.Machine;
 import concord.core.spi.Surroundings;
 import concord.testkit.Await;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A member may be closed while it has much to apply: after a long time away, or a replay. The log
 /// has all of it, so it is left to the next start.

@@ -7,7 +7,6 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Written;
 import concord.core.spi.Event;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package concord.raft;
 
 import concord.core.Settings;
 import concord.testkit.FreePorts;
-
 import java.nio.file.Path;
 import java.util.Map;
 

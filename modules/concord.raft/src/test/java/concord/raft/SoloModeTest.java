@@ -16,10 +16,6 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A standalone member writes its own log, partly on the application's threads.
 class SoloModeTest {

@@ -8,7 +8,6 @@ import concord.core.Operation;
 import concord.core.Query;
 import concord.core.Touch;
 import concord.core.Txn;
-
 import java.util.stream.Stream;
 
 /// A change of the store. Switches over commands have no `default`, so the compiler lists the

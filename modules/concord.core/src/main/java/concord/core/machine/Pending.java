@@ -1,6 +1,5 @@
 package concord.core.machine;
 
-import java.util.concurrent.locks.LockSupport;
 import concord.core.ConcordException;
 import concord.core.command.Codec;
 import concord.core.command.Command;
@@ -11,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -14,9 +14,6 @@ import concord.core.spi.Machine;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The store as a state machine. One thread applies; any number read.
 public final class StoreMachine implements Machine {

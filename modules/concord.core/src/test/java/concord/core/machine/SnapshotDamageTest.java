@@ -155,7 +155,9 @@ class SnapshotDamageTest {
         says("part 9, not 1", Frames.image(new byte[] {0, 2, 5, 9}));
         says("ends too early", Frames.image(new byte[] {0, 2, 5, 1}));
         byte[] content = Frames.contentOf(image());
-        says("unexpected data after the end", Frames.image(Arrays.copyOf(content, content.length + 1)));
+        says(
+                "unexpected data after the end",
+                Frames.image(Arrays.copyOf(content, content.length + 1)));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package concord.raft.apply;
 
 import concord.core.spi.Surroundings;
-
 import java.util.concurrent.TimeUnit;
 
 /// Log time: the clock by which keys and leases expire.

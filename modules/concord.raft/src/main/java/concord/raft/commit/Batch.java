@@ -2,7 +2,6 @@ package concord.raft.commit;
 
 import concord.core.spi.Proposal;
 import concord.core.spi.TraceContext;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -3,9 +3,6 @@ package concord.raft.commit;
 import concord.core.ConcordException;
 import concord.core.spi.Origin;
 import concord.core.spi.Proposal;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Batches proposals, so that many of them share the cost of one Raft round.
 ///

@@ -1,12 +1,10 @@
 package concord.raft.commit;
 
 import concord.core.spi.Origin;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /// Batches that were sent and are not yet applied, in sequence order. A new connection receives all
 /// of them again before anything else.

@@ -2,7 +2,6 @@ package concord.raft.commit;
 
 import concord.core.ConcordException;
 import concord.core.spi.Origin;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

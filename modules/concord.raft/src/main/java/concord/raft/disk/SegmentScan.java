@@ -1,11 +1,10 @@
 package concord.raft.disk;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Parses a Ratis log segment to distinguish a torn write from disk corruption.
 ///

@@ -1,7 +1,6 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,18 +7,16 @@ import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.InFlightBatches;
 import concord.raft.config.RaftSettings;
 import concord.raft.net.GrpcTransport;
-
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Ratis' settings, and why they differ from its defaults. None of them weakens durability.
 public final class RatisConfiguration {

@@ -10,14 +10,12 @@ import concord.raft.peer.PeerService;
 import concord.raft.peer.RecipientInterceptor;
 import concord.raft.peer.VoteRequestInterceptor;
 import concord.raft.peer.WireInterceptor;
-
+import java.nio.file.Path;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
-
-import java.nio.file.Path;
 
 /// The transport between members: gRPC, or none for a standalone member.
 ///

@@ -7,9 +7,6 @@ import concord.raft.commit.Batch;
 import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.LogEntry;
 import concord.raft.disk.SoloLog;
-
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
@@ -17,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// Writes, syncs and applies the batches of a standalone member: on the thread `concord-log`, or on
 /// the thread of a lone blocking caller, which then never parks.

@@ -12,19 +12,17 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
 import concord.raft.config.RaftSettings;
-
-import org.apache.ratis.util.AtomicFileOutputStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.util.AtomicFileOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// On a full disk writes fail cleanly and nothing acknowledged is lost. Uses a real 48 MB in-memory
 /// file system, which needs root to mount.

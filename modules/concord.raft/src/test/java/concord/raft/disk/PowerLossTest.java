@@ -10,17 +10,15 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
 import concord.raft.LogOwner;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 
 /// Several entries share one sync, and a disk that loses power may have kept the later and not the
 /// earlier ones.
