@@ -219,7 +219,7 @@ public final class BackupCommands {
         Terminal terminal = call.shell().terminal();
         terminal.err()
                 .print(
-                        ("This replaces all %d keys at revision %d, and all tokens and roles, with the %d keys of cluster %s at %s. Type yes to continue: ")
+                        "This replaces all %d keys at revision %d, and all tokens and roles, with the %d keys of cluster %s at %s. Type yes to continue: "
                                 .formatted(
                                         now.keys(),
                                         now.revision(),
