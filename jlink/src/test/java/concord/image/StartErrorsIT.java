@@ -86,7 +86,7 @@ class StartErrorsIT {
         }
 
         assertEquals(
-                "concord: data.dir DIR/data belongs to node.id 'n1', and node.id is 'n2': set it"
+                "concord: data.dir DIR/data belongs to node.id 'n1', but node.id is 'n2': set it"
                         + " back, or use another data.dir",
                 refusal(FAILED, "start", "--http-port", "0", "--node-id", "n2"));
     }
