@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Runs the tests of the npm package etcd3 1.1.2, over TLS.
+set -euo pipefail
+. "$(dirname "$0")/../common.sh"
+need npm npm
+if [ ! -d "$work/npm/lib" ]; then
+    extract microsoft/etcd3 e74db2a81c68006feb770c1c21dbed5af46fdf40 "$work/npm"
+    (cd "$work/npm" && npm ci --ignore-scripts --no-audit --no-fund --silent && npx tsc)
+fi
+cd "$work/npm"
+scratch
+address=$(SERVER_CERT=$PWD/src/test/certs/certs/etcd0.localhost.crt \
+    SERVER_KEY=$PWD/src/test/certs/private/etcd0.localhost.key "$server" start "$data/cluster")
+ETCD_ADDR=$address ETCD_VERSION=3.4.23 npx mocha --reporter dot --exit "$@"
