@@ -6,6 +6,7 @@ import concord.cli.cluster.RecoverCommand;
 import concord.cli.completion.CompletionCommand;
 import concord.cli.config.SettingOptions;
 import concord.cli.doctor.DoctorCommand;
+import concord.cli.etcd.EtcdCommand;
 import concord.cli.log.Log;
 import concord.cli.remote.AccessCommands;
 import concord.cli.remote.BackupCommands;
@@ -90,7 +91,8 @@ public final class Main {
         spec.versionProvider(() -> new String[] {Release.describe()});
         SettingOptions options = new SettingOptions(environment, directory, Settings.known());
         Shell shell = new Shell(terminal, environment, directory);
-        spec.addSubcommand("start", new StartCommand(terminal, options).spec());
+        spec.addSubcommand("start", new StartCommand(terminal, environment, options).spec());
+        spec.addSubcommand("etcd", new EtcdCommand(terminal, environment).spec());
         add(spec, RemoteCommands.alone(shell));
         add(spec, List.of(DoctorCommand.spec(shell, options, Settings.known())));
         add(spec, List.of(ConsoleCommand.spec(shell)));

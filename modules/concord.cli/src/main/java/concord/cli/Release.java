@@ -17,7 +17,7 @@ public final class Release {
     }
 
     /// Returns the output of `concord version`.
-    static String describe() {
+    public static String describe() {
         String formats =
                 Concord.formats().entrySet().stream()
                         .map(format -> format.getKey() + " " + format.getValue())

@@ -77,6 +77,7 @@ class CommandsTest {
         assertEquals(
                 """
                 start
+                etcd
                 get
                 put
                 delete

@@ -137,7 +137,10 @@ public final class Configuration {
         return settings.build();
     }
 
-    private void give(String origin, String name, String text) {
+    /// Applies one value.
+    ///
+    /// @param origin its source, for error messages
+    public void give(String origin, String name, String text) {
         Setting<?> setting = known.get(name);
         if (setting == null) {
             faults.add(

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Suggests corrections for an unknown name.
-final class Suggestion {
+public final class Suggestion {
 
     /// Common synonyms, which take precedence over edit distance.
     private static final Map<String, String> KNOWN_AS =
@@ -23,9 +23,14 @@ final class Suggestion {
 
     /// Returns `did you mean http.port?`, or a pointer to the help if no name is close.
     static String of(String given, Collection<String> names) {
+        return of(given, names, "'concord start --help' lists all settings");
+    }
+
+    /// Returns `did you mean http.port?`, or `otherwise` if no name is close.
+    public static String of(String given, Collection<String> names, String otherwise) {
         List<String> near = near(given, names);
         return near.isEmpty()
-                ? "'concord start --help' lists all settings"
+                ? otherwise
                 : near.stream().collect(Collectors.joining(" or ", "did you mean ", "?"));
     }
 

@@ -31,20 +31,20 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 ///
 /// Values are read as literal text without YAML typing, so `5s`, `on` and `007` mean the same as in
 /// a variable or an option.
-final class YamlFile {
+public final class YamlFile {
 
     /// Common in text copied from web pages, but not whitespace to YAML.
     private static final char NO_BREAK_SPACE = '\u00a0';
 
     /// Receives each value.
     @FunctionalInterface
-    interface Values {
+    public interface Values {
         void given(int line, String name, String text);
     }
 
     /// Receives each error. Line 0 refers to the whole file.
     @FunctionalInterface
-    interface Faults {
+    public interface Faults {
         void found(int line, String fault);
     }
 
@@ -53,12 +53,13 @@ final class YamlFile {
     private final Map<String, Integer> lines = new HashMap<>();
 
     /// @param known all setting names, to distinguish an empty section from a missing value
-    YamlFile(Path file, Set<String> known) {
+    public YamlFile(Path file, Set<String> known) {
         this.file = file;
         this.known = known;
     }
 
-    void read(Values values, Faults faults) {
+    /// Reads the file and reports its values and errors in order.
+    public void read(Values values, Faults faults) {
         try {
             root().ifPresent(root -> section("", root, values, faults));
         } catch (NoSuchFileException _) {

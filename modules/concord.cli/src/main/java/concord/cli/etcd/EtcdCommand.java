@@ -1,0 +1,141 @@
+package concord.cli.etcd;
+
+import concord.cli.ExitCode;
+import concord.cli.HelpOption;
+import concord.cli.Release;
+import concord.cli.Terminal;
+import concord.cli.config.Configuration;
+import concord.cli.etcd.Translation.Assignment;
+import concord.cli.log.Log;
+import concord.cli.server.Foreground;
+import concord.core.ConcordException;
+import concord.core.Setting;
+import concord.core.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `concord etcd`: runs a server that is configured like etcd.
+public final class EtcdCommand implements Callable<Integer> {
+
+    /// Scripts read this line to decide which flags and calls they may use.
+    private static final String VERSION = "etcd Version: 3.5.21";
+
+    private static final String HELP =
+            """
+
+            These flags apply, also as ETCD_* variables or in the YAML of --config-file:
+              --name, --data-dir, --log-level, --log-format, --listen-metrics-urls
+              --listen-client-urls, --advertise-client-urls
+              --listen-peer-urls, --initial-advertise-peer-urls, --election-timeout
+              --initial-cluster, --initial-cluster-state, --initial-cluster-token
+              --cert-file, --key-file, --trusted-ca-file, --client-cert-auth
+              --peer-cert-file, --peer-key-file, --peer-trusted-ca-file
+              --quota-backend-bytes, --max-txn-ops, --max-request-bytes, --auth-token-ttl
+              --auto-compaction-mode, --auto-compaction-retention, --watch-progress-notify-interval
+
+            Other flags of etcd 3.4 to 3.6 are ignored and logged if that is safe, and refused if not.
+            CONCORD_* variables set the rest. CONCORD_HTTP_PORT opens Concord's own API, which the
+            other commands need. --version prints the versions.
+            """;
+
+    private final Terminal terminal;
+    private final Map<String, String> environment;
+    private final List<String> arguments = new ArrayList<>();
+    private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this).name("etcd");
+
+    /// @param terminal where it writes
+    /// @param environment the variables of the process
+    public EtcdCommand(Terminal terminal, Map<String, String> environment) {
+        this.terminal = terminal;
+        this.environment = Map.copyOf(environment);
+        spec.addOption(HelpOption.create());
+        // Go's syntax differs from picocli's, so picocli gets none of the words.
+        spec.preprocessor((words, _, _, _) -> {
+            arguments.addAll(words.reversed());
+            words.clear();
+            return false;
+        });
+        spec.usageMessage()
+                .width(100)
+                .customSynopsis("concord etcd [FLAGS]")
+                .description("Starts a server for etcd's clients, with etcd's flags.", "")
+                .footer(HELP, Foreground.EXIT_CODES);
+    }
+
+    /// The picocli model.
+    public CommandSpec spec() {
+        return spec;
+    }
+
+    @Override
+    public Integer call() {
+        Flags flags = new Flags(arguments);
+        if (flags.isOn("help") || flags.isOn("h")) {
+            spec.commandLine().usage(spec.commandLine().getOut());
+            return ExitCode.OK;
+        }
+        if (flags.isOn("version")) {
+            terminal.tell(VERSION + "\n" + Release.describe());
+            return ExitCode.OK;
+        }
+        Foreground foreground = new Foreground(terminal, environment);
+        Settings settings;
+        try {
+            settings = settings(flags.complete(environment));
+        } catch (ConcordException.InvalidRequest e) {
+            return foreground.refuse(e);
+        }
+        try (Log _ = Log.open(settings, terminal.err())) {
+            if (!flags.ignored().isEmpty()) {
+                System.getLogger("concord")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "These options of etcd have no effect on this member: {0}.",
+                                String.join(", ", flags.ignored()));
+            }
+            return foreground.run(settings, Optional.empty());
+        }
+    }
+
+    private Settings settings(Flags flags) {
+        List<Assignment> assignments = Translation.of(flags, environment);
+        requireValid(flags);
+        if (!environment.getOrDefault("CONCORD_CONFIG", "").isBlank()) {
+            throw new ConcordException.InvalidRequest(
+                    "CONCORD_CONFIG is set, but this command does not read Concord's file; use"
+                            + " CONCORD_* variables, or 'concord start' with etcd.port");
+        }
+        List<Setting<?>> known = Settings.known();
+        if (known.stream().noneMatch(setting -> setting.name().equals("etcd.port"))) {
+            throw new ConcordException.InvalidRequest(
+                    "this image lacks the module concord.etcd; use the default image");
+        }
+        Configuration configuration = new Configuration(known);
+        for (Assignment it : assignments) {
+            // An image may lack the module of a port that a preset closes.
+            if (!it.explicit()
+                    && known.stream().map(Setting::name).anyMatch(it.setting()::equals)) {
+                configuration.give(it.origin(), it.setting(), it.text());
+            }
+        }
+        configuration.environment(environment);
+        assignments.stream()
+                .filter(Assignment::explicit)
+                .forEach(it -> configuration.give(it.origin(), it.setting(), it.text()));
+        Settings settings = configuration.settings();
+        boolean standalone = assignments.stream().noneMatch(it -> it.setting().equals("raft.port"));
+        Refusals.data(flags, settings.get(Settings.DATA_DIR), standalone);
+        requireValid(flags);
+        return settings;
+    }
+
+    private static void requireValid(Flags flags) {
+        if (!flags.faults().isEmpty()) {
+            throw new ConcordException.InvalidRequest(String.join("\n", flags.faults()));
+        }
+    }
+}

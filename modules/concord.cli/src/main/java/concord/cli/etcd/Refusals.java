@@ -1,0 +1,91 @@
+package concord.cli.etcd;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Refuses the flags that have no equivalent and that would weaken security or lose data if they
+/// were ignored.
+final class Refusals {
+
+    private Refusals() {}
+
+    /// Checks the flags that matter to every member.
+    static void general(Flags flags) {
+        if (flags.isOn("force-new-cluster")) {
+            flags.refuse(
+                    "force-new-cluster",
+                    "not supported; run 'concord cluster recover' once, then start without it");
+        }
+        for (String flag :
+                List.of("discovery", "discovery-srv", "discovery-endpoints", "discovery-token")) {
+            only(
+                    flags,
+                    flag,
+                    "",
+                    "list the members in --initial-cluster, or set CONCORD_CLUSTER_DISCOVERY");
+        }
+        only(flags, "proxy", "off", "point the clients at the members");
+        only(
+                flags,
+                "host-whitelist",
+                "*",
+                "remove it, and restrict access with client certificates");
+        only(
+                flags,
+                "listen-client-http-urls",
+                "",
+                "remove it, since --listen-client-urls serves both gRPC and HTTP");
+    }
+
+    /// Checks the flags that restrict a TLS listener.
+    ///
+    /// @param side `client` or `peer`
+    static void tls(Flags flags, String side) {
+        for (String flag : List.of("-cert-allowed-cn", "-cert-allowed-hostname", "-crl-file")) {
+            only(
+                    flags,
+                    side + flag,
+                    "",
+                    "remove it, and trust a CA that has signed only the certificates to admit");
+        }
+        only(flags, "tls-min-version", "TLS1.2", "remove it if TLS 1.2 is acceptable too");
+        only(
+                flags,
+                "cipher-suites",
+                "",
+                "remove it if ECDHE with AES-GCM or ChaCha20-Poly1305 is acceptable");
+    }
+
+    /// Checks that the member does not start empty where its clients expect data.
+    static void data(Flags flags, Path directory, boolean standalone) {
+        if (Files.exists(directory.resolve("member/snap"))
+                || Files.exists(directory.resolve("member/wal"))) {
+            flags.refuse(
+                    "data-dir",
+                    directory
+                            + " holds etcd's files, which Concord cannot read; choose another"
+                            + " directory, and copy the keys from the running etcd with"
+                            + " 'concord import --from-etcd URL'");
+        }
+        String flag = "initial-cluster-state";
+        String state = flags.text(flag).orElse("new");
+        if (!state.equals("new") && !state.equals("existing")) {
+            flags.refuse(flag, "expected new or existing");
+        } else if (state.equals("existing")
+                && standalone
+                && !Files.exists(directory.resolve("format"))) {
+            flags.refuse(
+                    flag,
+                    "there is no data in "
+                            + directory
+                            + " and no member to join; check --data-dir and --initial-cluster");
+        }
+    }
+
+    private static void only(Flags flags, String flag, String harmless, String advice) {
+        if (!flags.text(flag).orElse(harmless).equals(harmless)) {
+            flags.refuse(flag, "not supported, and not safe to ignore; " + advice);
+        }
+    }
+}

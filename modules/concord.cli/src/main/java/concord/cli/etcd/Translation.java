@@ -1,0 +1,304 @@
+package concord.cli.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import concord.core.Settings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/// Translates etcd's flags to settings. Settings are named as text, because the modules that define
+/// them are found at run time. Errors are recorded in the [Flags].
+final class Translation {
+
+    private static final Duration HISTORY_MAX_AGE = Duration.ofDays(365);
+    private static final long HISTORY_MAX_REVISIONS = 100_000_000;
+    private static final long STORE_MIN_BYTES = 1 << 20;
+
+    /// A value for a setting.
+    ///
+    /// @param origin the flag that it comes from
+    /// @param explicit whether that flag was given, and so overrides the `CONCORD_…` variables
+    record Assignment(String origin, boolean explicit, String setting, String text) {}
+
+    private final Flags flags;
+    private final Map<String, String> environment;
+    private final List<Assignment> assignments = new ArrayList<>();
+
+    private Translation(Flags flags, Map<String, String> environment) {
+        this.flags = flags;
+        this.environment = environment;
+    }
+
+    /// Returns the assignments; of two for one setting, the later applies.
+    static List<Assignment> of(Flags flags, Map<String, String> environment) {
+        Refusals.general(flags);
+        Translation translation = new Translation(flags, environment);
+        translation.member();
+        translation.clients();
+        translation.otherPorts();
+        translation.limits();
+        translation.intervals();
+        translation.history();
+        translation.log();
+        return List.copyOf(translation.assignments);
+    }
+
+    private void member() {
+        String name = flags.text("name").orElse("default");
+        set("name", "node.id", name);
+        set("data-dir", "data.dir", flags.text("data-dir").orElse(name + ".etcd"));
+        String token = flags.text("initial-cluster-token").orElse("etcd-cluster");
+        set("initial-cluster-token", "cluster.name", clusterName(token));
+        Map<String, String> members =
+                flags.value("initial-cluster", Translation::members).orElse(Map.of());
+        if (!members.isEmpty() && !members.containsKey(name)) {
+            flags.refuse("initial-cluster", "has no member named " + name + "; check --name");
+        }
+        if (members.size() > 1
+                || isSet("CONCORD_CLUSTER_MEMBERS")
+                || isSet("CONCORD_CLUSTER_DISCOVERY")) {
+            Url listener = peers();
+            if (members.size() > 1) {
+                map("initial-cluster", "cluster.members", _ -> memberList(members, listener.tls()));
+            }
+        }
+    }
+
+    /// A token is any text, so one that is not a valid name is hashed.
+    private static String clusterName(String token) {
+        return token.matches("[A-Za-z0-9][\\w.-]{0,62}")
+                ? token
+                : UUID.nameUUIDFromBytes(token.getBytes(UTF_8)).toString();
+    }
+
+    /// Returns the first URL of each member.
+    private static Map<String, String> members(String text) {
+        Map<String, String> members = new LinkedHashMap<>();
+        for (String member : text.split(",", -1)) {
+            String[] parts = member.strip().split("=", 2);
+            if (parts.length == 2) {
+                members.putIfAbsent(parts[0], parts[1]);
+            } else if (!member.isBlank()) {
+                throw new IllegalArgumentException("expected NAME=URL,NAME=URL");
+            }
+        }
+        return members;
+    }
+
+    private static String memberList(Map<String, String> members, boolean tls) {
+        List<String> list = new ArrayList<>();
+        members.forEach((name, text) -> {
+            Url url = Url.parse(text);
+            if (url.tls() != tls) {
+                throw new IllegalArgumentException(
+                        "every URL must have the scheme of --listen-peer-urls");
+            }
+            list.add(name + "@" + url.address());
+        });
+        return String.join(",", list);
+    }
+
+    private Url peers() {
+        String flag = "listen-peer-urls";
+        Url url =
+                flags.value(flag, Translation::peerListener)
+                        .orElse(new Url(false, "127.0.0.1", 2380));
+        set(flag, "raft.host", url.host());
+        set(flag, "raft.port", url.port());
+        map(
+                "initial-advertise-peer-urls",
+                "raft.advertise",
+                it -> Url.parseAll(it).getFirst().address());
+        map(
+                "election-timeout",
+                "raft.election-timeout",
+                it -> Math.clamp(GoSyntax.number(it), 50, 30_000) + "ms");
+        if (url.tls()) {
+            Refusals.tls(flags, "peer");
+            tlsFile("peer-cert-file", "raft.tls.cert");
+            tlsFile("peer-key-file", "raft.tls.key");
+            tlsFile("peer-trusted-ca-file", "raft.tls.ca");
+            var _ = flags.isOn("peer-client-cert-auth"); // members always verify each other
+        }
+        return url;
+    }
+
+    /// Raft listens on one address. Members on other machines have no use for a loopback one.
+    private static Url peerListener(String text) {
+        List<Url> all = Url.parseListener(text);
+        List<Url> external = all.stream().filter(url -> !url.isLoopback()).toList();
+        if (external.size() > 1) {
+            throw new IllegalArgumentException("expected one address, or 0.0.0.0 for all");
+        }
+        return (external.isEmpty() ? all : external).getFirst();
+    }
+
+    private void clients() {
+        String flag = "listen-client-urls";
+        List<Url> urls =
+                flags.value(flag, Url::parseListener)
+                        .orElse(List.of(new Url(false, "127.0.0.1", 2379)));
+        set(flag, "etcd.host", urls.stream().map(Url::host).collect(joining(",")));
+        set(flag, "etcd.port", urls.getFirst().port());
+        map("advertise-client-urls", "etcd.advertise", Translation::advertised);
+        if (urls.getFirst().tls()) {
+            Refusals.tls(flags, "client");
+            tlsFile("cert-file", "etcd.tls.cert");
+            tlsFile("key-file", "etcd.tls.key");
+            // In etcd, a CA alone makes client certificates mandatory too.
+            if (flags.isOn("client-cert-auth") || flags.text("trusted-ca-file").isPresent()) {
+                tlsFile("trusted-ca-file", "etcd.tls.client-ca");
+                set("trusted-ca-file", "etcd.tls.client-auth", "required");
+            }
+        }
+    }
+
+    /// Drops URLs with port 0. With none left, the endpoint advertises the port that it got.
+    private static String advertised(String text) {
+        return Url.parseAll(text).stream()
+                .filter(url -> url.port() != 0)
+                .map(Url::toString)
+                .collect(joining(","));
+    }
+
+    private void tlsFile(String flag, String setting) {
+        if (flags.text(flag).isEmpty()) {
+            flags.refuse(
+                    flag,
+                    "required for this https listener. Automatic certificates and the system's"
+                            + " CAs are not used; 'concord cert generate' creates files for tests");
+        }
+        map(flag, setting, Function.identity());
+    }
+
+    /// Concord's own ports stay closed: they would bypass the TLS of the client URLs, and collide
+    /// between members on one machine.
+    private void otherPorts() {
+        preset("http.enabled", isSet("CONCORD_HTTP_PORT"));
+        preset("metrics.port", "http");
+        String flag = "listen-metrics-urls";
+        flags.value(flag, Url::parseListener)
+                .ifPresent(urls -> {
+                    if (urls.size() > 1 || urls.getFirst().tls()) {
+                        flags.refuse(
+                                flag,
+                                "the metrics port has one address and no TLS; give one http URL");
+                    }
+                    set(flag, "metrics.host", urls.getFirst().host());
+                    set(flag, "metrics.port", urls.getFirst().port());
+                });
+    }
+
+    private void limits() {
+        // The data is on the heap, so a quota can only lower the limit.
+        positive("quota-backend-bytes")
+                .filter(bytes -> bytes < Settings.STORE_MAX_BYTES.defaultValue())
+                .map(bytes -> Math.max(bytes, STORE_MIN_BYTES) + "B")
+                .ifPresent(size -> set("quota-backend-bytes", "limits.store-max-bytes", size));
+        positive("max-txn-ops")
+                .ifPresent(count -> {
+                    set("max-txn-ops", "etcd.max-txn-ops", count);
+                    // etcd limits the comparisons and each branch separately.
+                    preset(
+                            "batch.max",
+                            Math.clamp(
+                                    3 * count,
+                                    Settings.BATCH_MAX.defaultValue().intValue(),
+                                    100_000));
+                });
+        positive("max-request-bytes")
+                .ifPresent(bytes -> {
+                    set("max-request-bytes", "etcd.request-max-bytes", bytes + "B");
+                    if (bytes > Settings.VALUE_MAX_BYTES.defaultValue()) {
+                        set("max-request-bytes", "limits.value-max-bytes", bytes + "B");
+                    }
+                });
+    }
+
+    private void intervals() {
+        String progress = "watch-progress-notify-interval";
+        flags.value(progress, GoSyntax::duration)
+                .filter(Duration::isPositive)
+                .map(interval -> Math.max(interval.toMillis(), 100) + "ms") // etcd's minimum
+                .ifPresent(interval -> set(progress, "etcd.progress-interval", interval));
+        positive("auth-token-ttl")
+                .ifPresent(seconds -> set("auth-token-ttl", "etcd.token-ttl", seconds + "s"));
+        flags.value("auth-token", Translation::jwtLifetime)
+                .flatMap(Function.identity())
+                .ifPresent(ttl -> set("auth-token", "etcd.token-ttl", ttl.toMillis() + "ms"));
+    }
+
+    private static Optional<Duration> jwtLifetime(String options) {
+        return Arrays.stream(options.split(","))
+                .filter(option -> option.startsWith("ttl="))
+                .map(option -> GoSyntax.duration(option.substring("ttl=".length())))
+                .findFirst();
+    }
+
+    /// Without auto-compaction, etcd keeps all history. Here only its memory limit remains.
+    private void history() {
+        preset("history.max-bytes", "15%");
+        preset("history.age", HISTORY_MAX_AGE.toSeconds() + "s");
+        preset("history.revisions", HISTORY_MAX_REVISIONS);
+        String flag = "auto-compaction-retention";
+        switch (flags.text("auto-compaction-mode").orElse("periodic")) {
+            case "periodic" ->
+                    flags.value(flag, it -> GoSyntax.duration(it.matches("\\d+") ? it + "h" : it))
+                            .filter(Duration::isPositive)
+                            .ifPresent(age -> retain(flag, age, 0));
+            case "revision" ->
+                    positive(flag).ifPresent(count -> retain(flag, Duration.ZERO, count));
+            default -> flags.refuse("auto-compaction-mode", "expected periodic or revision");
+        }
+    }
+
+    private void retain(String flag, Duration age, long revisions) {
+        set(flag, "history.age", Math.min(age.toMillis(), HISTORY_MAX_AGE.toMillis()) + "ms");
+        set(flag, "history.revisions", Math.min(revisions, HISTORY_MAX_REVISIONS));
+    }
+
+    private void log() {
+        map("log-format", "log.format", format -> format.equals("console") ? "text" : format);
+        map(
+                "log-level",
+                "log.level",
+                level ->
+                        switch (level) {
+                            case "warn" -> "warning";
+                            case "dpanic", "panic", "fatal" -> "error";
+                            default -> level;
+                        });
+        if (flags.isOn("debug")) {
+            set("debug", "log.level", "debug");
+        }
+    }
+
+    private Optional<Long> positive(String flag) {
+        return flags.value(flag, GoSyntax::number).filter(number -> number > 0);
+    }
+
+    private boolean isSet(String variable) {
+        return !environment.getOrDefault(variable, "").isBlank();
+    }
+
+    private void map(String flag, String setting, Function<String, String> conversion) {
+        flags.value(flag, conversion).ifPresent(text -> set(flag, setting, text));
+    }
+
+    private void set(String flag, String setting, Object value) {
+        boolean explicit = flags.text(flag).isPresent();
+        assignments.add(new Assignment(flags.origin(flag), explicit, setting, value.toString()));
+    }
+
+    private void preset(String setting, Object value) {
+        assignments.add(new Assignment("concord etcd", false, setting, value.toString()));
+    }
+}

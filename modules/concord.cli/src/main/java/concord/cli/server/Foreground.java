@@ -1,0 +1,124 @@
+package concord.cli.server;
+
+import concord.cli.ExitCode;
+import concord.cli.Release;
+import concord.cli.Terminal;
+import concord.cli.doctor.DataOwner;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.spi.ConsoleProvider;
+import concord.core.spi.EndpointProvider;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/// Runs a server as this process, from the banner to the exit code.
+public final class Foreground {
+
+    /// The help text on exit codes.
+    public static final String EXIT_CODES =
+            "Exit codes: 0 clean shutdown, 1 failure, 2 usage or"
+                    + " configuration error, 3 out of memory, 4 the data does not fit"
+                    + " the heap. Restarting does not help after 2 or 4.";
+
+    private static final System.Logger LOG = System.getLogger("concord");
+
+    private final Terminal terminal;
+    private final String notifySocket;
+
+    /// @param terminal where it writes
+    /// @param environment the variables of the process
+    public Foreground(Terminal terminal, Map<String, String> environment) {
+        this.terminal = terminal;
+        this.notifySocket = environment.getOrDefault("NOTIFY_SOCKET", "");
+    }
+
+    /// Reports an invalid configuration.
+    ///
+    /// @return the exit code
+    public int refuse(ConcordException.InvalidRequest errors) {
+        terminal.complain(
+                "the configuration is not valid, nothing was started:\n" + errors.getMessage());
+        return ExitCode.USAGE;
+    }
+
+    /// Runs the server until it fails or the process is told to stop.
+    ///
+    /// @param file the configuration file, for the banner
+    /// @return the exit code of a failure
+    public int run(Settings settings, Optional<Path> file) {
+        Server server = new Server(Concord::open, linkedEndpoints());
+        ShutdownHook hook = ShutdownHook.stopping(server, terminal);
+        String reason;
+        int code = ExitCode.FAILED;
+        try {
+            checkOwner(settings.get(Settings.DATA_DIR));
+            banner(settings, file, server.start(settings));
+            if (!notifySocket.isEmpty()) {
+                Systemd.ready(notifySocket);
+            }
+            reason = server.awaitFailure();
+        } catch (ConcordException e) {
+            reason = String.valueOf(e.getMessage());
+            // A restart cannot help if the data does not fit the heap; the exit code tells the
+            // supervisor.
+            code = e.getCause() instanceof OutOfMemoryError ? ExitCode.HEAP_TOO_SMALL : code;
+        }
+        server.stop(ShutdownHook.LIMIT);
+        terminal.complain(reason);
+        return hook.failed(code);
+    }
+
+    private static void checkOwner(Path data) {
+        try {
+            DataOwner.closed(data)
+                    .ifPresent(closed -> {
+                        throw new ConcordException.OpenFailed(
+                                closed.fault() + ": " + closed.advice());
+                    });
+            DataOwner.stranger(data)
+                    .ifPresent(owner ->
+                            LOG.log(
+                                    System.Logger.Level.WARNING,
+                                    "{0} belongs to {1}, who will not be able to use what"
+                                            + " this process writes there: stop it, and start"
+                                            + " it as {1}",
+                                    data,
+                                    owner));
+        } catch (IOException e) {
+            // Opening the member reports unreadable files.
+        }
+    }
+
+    private static List<EndpointProvider> linkedEndpoints() {
+        return ServiceLoader.load(EndpointProvider.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+    }
+
+    private void banner(Settings settings, Optional<Path> file, List<String> addresses) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Concord "
+                        + Release.version()
+                        + ", member "
+                        + settings.get(Settings.NODE_ID)
+                        + " of cluster "
+                        + settings.get(Settings.CLUSTER_NAME));
+        file.ifPresent(it -> lines.add("  config   " + it.toAbsolutePath()));
+        lines.add("  data     " + settings.get(Settings.DATA_DIR).toAbsolutePath().normalize());
+        addresses.forEach(address -> lines.add("  listens  " + address));
+        ServiceLoader.load(ConsoleProvider.class)
+                .findFirst()
+                .filter(console -> console.isEnabled(settings))
+                .flatMap(_ -> addresses.stream().filter(it -> it.startsWith("http")).findFirst())
+                .ifPresent(address -> lines.add("  console  " + address + ConsoleProvider.PATH));
+        lines.add("  stop     Ctrl+C, or SIGTERM to process " + ProcessHandle.current().pid());
+        terminal.tell(String.join("\n", lines));
+    }
+}

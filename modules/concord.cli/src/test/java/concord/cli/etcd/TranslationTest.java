@@ -1,0 +1,193 @@
+package concord.cli.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TranslationTest {
+
+    private static final String TLS = "--listen-client-urls=https://h:1 --cert-file=c --key-file=k";
+    private static final String PAIR = "--name=a --initial-cluster=a=http://a_1:1,b=http://[::1]:2";
+
+    private static final String KUBEADM =
+            """
+            --advertise-client-urls=https://192.0.2.1:2379 --cert-file=server.crt
+            --client-cert-auth=true --data-dir=/var/lib/etcd --key-file=server.key --name=a
+            --experimental-initial-corrupt-check=true --snapshot-count=10000
+            --experimental-watch-progress-notify-interval=5s --trusted-ca-file=ca.crt
+            --initial-advertise-peer-urls=https://192.0.2.1:2380
+            --initial-cluster=a=https://192.0.2.1:2380,b=https://192.0.2.2:2380
+            --listen-client-urls=https://127.0.0.1:2379,https://192.0.2.1:2379
+            --listen-metrics-urls=http://127.0.0.1:2381 --listen-peer-urls=https://192.0.2.1:2380
+            --peer-cert-file=peer.crt --peer-client-cert-auth=true --peer-key-file=peer.key
+            --peer-trusted-ca-file=ca.crt
+            """;
+
+    @TempDir Path directory;
+
+    private record Translated(Flags flags, Map<String, String> settings) {
+        void assertHas(String expected) {
+            assertEquals(List.of(), flags.faults());
+            for (String pair : words(expected)) {
+                String name = pair.substring(0, pair.indexOf('='));
+                assertEquals(pair, name + "=" + settings.get(name));
+            }
+        }
+    }
+
+    private static List<String> words(String line) {
+        return List.of(line.replace("$TLS", TLS).replace("$PAIR", PAIR).strip().split("\\s+"));
+    }
+
+    private static Translated translate(String line, Map<String, String> environment) {
+        Flags flags = new Flags(words(line)).complete(environment);
+        Map<String, String> settings = new TreeMap<>();
+        Translation.of(flags, environment).forEach(it -> settings.put(it.setting(), it.text()));
+        return new Translated(flags, settings);
+    }
+
+    private static void assertRefused(Flags flags, String message) {
+        assertTrue(flags.faults().toString().contains(message), flags.faults()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    -- | node.id=default data.dir=default.etcd etcd.host=127.0.0.1 etcd.port=2379
+                    -- | http.enabled=false metrics.port=http history.revisions=100000000
+                    -name a --debug -name=b | node.id=b data.dir=b.etcd log.level=debug
+                    --data-dir --debug --log-level warn | data.dir=--debug log.level=warning
+                    --listen-client-urls http://localhost:0,http://127.0.0.1:0 | etcd.host=127.0.0.1
+                    --listen-client-urls http://h:7,http://[::]:7 | etcd.host=:: etcd.port=7
+                    --advertise-client-urls http://127.0.0.1:0 | etcd.advertise=
+                    $PAIR | cluster.members=a@a_1:1,b@[::1]:2 raft.port=2380
+                    $PAIR --election-timeout 500 | raft.election-timeout=500ms
+                    $PAIR --listen-peer-urls http://localhost:1,http://h:1 | raft.host=h
+                    $TLS --trusted-ca-file ca | etcd.tls.client-ca=ca etcd.tls.client-auth=required
+                    --watch-progress-notify-interval 1m.5s | etcd.progress-interval=60500ms
+                    --auto-compaction-retention 1 | history.age=3600000ms history.revisions=0
+                    --auto-compaction-retention 0 | history.age=31536000s
+                    -auto-compaction-retention 9 -auto-compaction-mode revision | history.revisions=9
+                    --quota-backend-bytes 0x200000 | limits.store-max-bytes=2097152B
+                    --max-txn-ops 1_000 | etcd.max-txn-ops=1000 batch.max=3000
+                    --max-request-bytes 33554432 | limits.value-max-bytes=33554432B
+                    --auth-token-ttl 7 | etcd.token-ttl=7s
+                    --auth-token jwt,sign-method=RS256,ttl=2s | etcd.token-ttl=2000ms
+                    --force-new-cluster=F --proxy off --discovery= | node.id=default
+                    """)
+    void flags_become_settings(String line, String settings) {
+        translate(line, Map.of()).assertHas(settings);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --data-dri x | did you mean --data-dir?
+                    --name | --name needs a value
+                    --client-cert-auth false | is not a flag
+                    --debug=yes | expected true or false
+                    --watch-progress-notify-interval 5 | expected a duration
+                    --listen-client-urls unix:///s | Unix sockets
+                    --listen-client-urls https://a:1,http://b:1 | same scheme and port
+                    --listen-client-urls https://a:1 --auto-tls | --cert-file: required
+                    $TLS --client-cert-auth | --trusted-ca-file: required
+                    $TLS --client-crl-file crl | --client-crl-file: not supported
+                    $TLS --tls-min-version TLS1.3 | --tls-min-version: not supported
+                    $PAIR --listen-peer-urls https://a:1 | scheme of --listen-peer-urls
+                    $PAIR --name c | no member named c
+                    --listen-metrics-urls https://a:1 | no TLS
+                    --force-new-cluster | concord cluster recover
+                    --discovery-srv example.com | --initial-cluster
+                    """)
+    void invalid_and_unsafe_flags_are_refused(String line, String message) {
+        assertRefused(translate(line, Map.of()).flags(), message);
+    }
+
+    @Test
+    void kubeadm_gets_mutual_tls_on_both_ports() {
+        Translated kubeadm = translate(KUBEADM, Map.of());
+        kubeadm.assertHas(
+                """
+                etcd.host=127.0.0.1,192.0.2.1 etcd.advertise=https://192.0.2.1:2379
+                etcd.tls.cert=server.crt etcd.tls.key=server.key etcd.tls.client-auth=required
+                raft.tls.cert=peer.crt raft.tls.key=peer.key raft.tls.ca=ca.crt metrics.port=2381
+                """);
+        assertEquals(
+                List.of("--experimental-initial-corrupt-check", "--snapshot-count"),
+                kubeadm.flags().ignored());
+    }
+
+    @Test
+    void a_single_member_is_standalone_unless_a_variable_lists_the_members() {
+        String line = KUBEADM + "--initial-cluster=a=https://192.0.2.1:2380";
+        assertFalse(translate(line, Map.of()).settings().toString().matches(".*(raft|members).*"));
+        translate(line, Map.of("CONCORD_CLUSTER_MEMBERS", "a@192.0.2.1:2380"))
+                .assertHas("raft.port=2380 raft.tls.ca=ca.crt");
+    }
+
+    @Test
+    void a_quota_never_exceeds_the_share_of_the_heap() {
+        Translated large = translate("--quota-backend-bytes " + (1L << 50), Map.of());
+        assertFalse(large.settings().containsKey("limits.store-max-bytes"));
+    }
+
+    @Test
+    void flags_override_variables() {
+        Translated both =
+                translate(
+                        "--name a",
+                        Map.of("ETCD_NAME", "b", "ETCD_DATA_DIR", "d", "ETCD_VERSION", "3.5.0"));
+        both.assertHas("node.id=a data.dir=d");
+        assertEquals(List.of("ETCD_NAME", "ETCD_VERSION"), both.flags().ignored());
+    }
+
+    @Test
+    void a_file_replaces_flags_and_variables() throws IOException {
+        Path file = directory.resolve("etcd.yml");
+        Files.writeString(
+                file,
+                """
+                name: a
+                data-dir:
+                force-new-cluster: no
+                listen-client-urls: https://h:1
+                experimental-watch-progress-notify-interval: 5000000000
+                client-transport-security:
+                  cert-file: c
+                  key-file: k
+                """);
+        Map<String, String> environment = Map.of("ETCD_CONFIG_FILE", file.toString());
+        Translated read = translate("--data-dir d", environment);
+        read.assertHas("data.dir=a.etcd etcd.tls.cert=c etcd.progress-interval=5000ms");
+        assertEquals(List.of("--data-dir"), read.flags().ignored());
+
+        Files.writeString(file, Files.readString(file) + "  allowed-cn: [x]\n");
+        assertRefused(
+                translate("--", environment).flags(),
+                ":9 client-transport-security.allowed-cn: not supported");
+    }
+
+    @Test
+    void a_member_does_not_start_empty_where_data_is_expected() throws IOException {
+        Files.createDirectories(directory.resolve("member/wal"));
+        Flags flags = new Flags(List.of("--initial-cluster-state=existing"));
+        Refusals.data(flags, directory, true);
+        assertRefused(flags, "concord import --from-etcd");
+        assertRefused(flags, "no member to join");
+    }
+}
