@@ -1,0 +1,15 @@
+package concord.interop.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/// Needs `etcd` and `etcdctl` 3.4 on the PATH.
+class EtcdctlIT {
+
+    @Test
+    void a_session_prints_the_same_with_concord_as_with_etcd() throws Exception {
+        String output = Scripts.run("./run", "etcdctl");
+        assertTrue(output.contains("97 commands gave the same output"), output);
+    }
+}
