@@ -13,14 +13,15 @@ import page
 from runner import LOGS, Runner
 from sections import SECTIONS
 
-PACKAGES = {"curl": "curl", "etcd": "etcd-server", "gnuplot": "gnuplot-nox", "wrk": "wrk"}
+PACKAGES = {"curl": "curl", "etcd": "etcd-server", "gnuplot": "gnuplot-nox", "go": "golang-go golang-etcd-server-dev",
+            "wrk": "wrk"}
 
 
 def parse_arguments():
     parser = argparse.ArgumentParser(prog="bench/run all", description=__doc__)
     parser.add_argument("sections", nargs="*", metavar="SECTION", help=f"{', '.join(SECTIONS)}; default: all")
     parser.add_argument("--length", type=float, default=12,
-                        help="scales rounds and times: 1 takes about 12 minutes, the default of 12 about 90 minutes;"
+                        help="scales rounds and times: 1 takes about 15 minutes, the default of 12 about 100 minutes;"
                              " below 1 the data shrinks too, for a smoke test")
     parser.add_argument("--short", dest="length", action="store_const", const=1, help="the same as --length 1")
     parser.add_argument("--page", type=pathlib.Path, default="docs/performance.md", help="the page to rewrite")

@@ -5,7 +5,7 @@ import math
 import pathlib
 import re
 
-from environment import etcd, jar
+from environment import etcd as etcd_version, jar
 from page import count, micros, millis, plot, rate, ratio, table
 from runner import LOGS
 
@@ -59,7 +59,7 @@ def served(run, program, warmup, floor, *arguments):
     out = run(program, run.rounds, 64, seconds, warmup, *arguments)
     for row in out.rows:
         row.pop("cpuus", None)  # It covers only the client.
-    rows = comparison(out, {"put": "put", "get": "get"}, {"concord": "Concord", "etcd": etcd()} | floor)
+    rows = comparison(out, {"put": "put", "get": "get"}, {"concord": "Concord", "etcd": etcd_version()} | floor)
     return f"{rows}\n\n{timing(run, seconds, warmup)}"
 
 
@@ -73,11 +73,23 @@ def grpc(run):
     return served(run, "grpc", 10, {"echo": f"echo, grpc-java {jar('grpc-api')}"})
 
 
+@section("curl", "etcd", "go", image=True)
+def etcd(run):
+    loads = {load: f"`{load}`" for load in ("put", "range", "txn-mixed", "lease-keepalive", "watch-latency")}
+    targets = {"concord": "Concord", "etcd": etcd_version()}
+    clients, seconds, parts = run.size(1000), run.each_round(2), []
+    for members, label, warmup in ((1, "One member", 3), (3, "Three members", 7)):
+        warmup = math.ceil(run.once(warmup))
+        out = run("etcd", members, run.rounds, seconds, warmup, clients)
+        parts += [f"{label}, after Concord has warmed up for {warmup} s on each load:", comparison(out, loads, targets)]
+    return "\n\n".join([*parts, f"{count(clients)} clients. {rounds(run)} of about {seconds:g} s."])
+
+
 @section("etcd")
 def cluster(run):
     callers = {"vt:1000": "1000 callers", "vt:64": "64 callers", "vt:1": "1 caller"}
     loads = {f"{call}@leader/{load}": f"{call}, {label}" for call in ("put", "get") for load, label in callers.items()}
-    targets = {"concord": "Concord", "etcd": etcd(), "zookeeper": f"ZooKeeper {jar('zookeeper')}"}
+    targets = {"concord": "Concord", "etcd": etcd_version(), "zookeeper": f"ZooKeeper {jar('zookeeper')}"}
     keys, settle, seconds = run.size(100_000), run.once(30), run.each_round(2)
     out = run("run", "cluster", loads=",".join(callers), operations="put@leader,get@leader", keys=keys,
               rounds=run.rounds, settle=settle, warmup=run.each_round(1), seconds=seconds)
