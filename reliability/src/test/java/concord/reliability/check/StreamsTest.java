@@ -28,7 +28,7 @@ class StreamsTest {
     void an_acknowledged_put_with_a_ttl_is_heard_at_its_revision() {
         Step end = step(5, "EXPIRE", "m", Cells.ABSENT);
         assertEquals(List.of(), faults(step(4, "PUT", "m", "1"), end));
-        String what = "revision 4 is the put of m with a ttl, but watchers heard ";
+        String what = "revision 4 is the put of m with a ttl, but watchers received ";
         assertEquals(List.of(what + "null"), faults());
         assertEquals(List.of(what + "null"), faults(step(3, "PUT", "m", "1"), end));
         assertEquals(List.of(what + new Change("PUT", "3")), faults(step(4, "PUT", "m", "3"), end));
