@@ -187,6 +187,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
         ClusterId joined = ClusterId.parse(outcome.cluster());
         directory.join(joined);
         new GroupFiles(directory, joined).prepare(outcome.members());
+        for (Peer founder : outcome.members()) {
+            formation.reportedBy(founder).ifPresent(it -> member.common().heard(founder.id(), it));
+        }
         enter(joined, outcome.members());
         LOG.log(
                 System.Logger.Level.INFO,
@@ -230,6 +233,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 // This member may be elected at any moment, and then needs the log time.
                 otherLeader().map(maintenance::askClock).ifPresent(CompletableFuture::join);
                 if (announcer.isKnown()) {
+                    learnCapabilities();
                     return;
                 }
                 Thread.sleep(PAUSE_MILLIS);
@@ -250,6 +254,12 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 "Member {0} started without a leader: it serves only eventual reads"
                         + " until a majority of the members is reachable.",
                 self.id());
+    }
+
+    /// Collects the missing reports, so that the first write can already use the newest format.
+    private void learnCapabilities() {
+        noteMembers();
+        maintenance.greet(others().stream().filter(it -> member.common().awaits(it.id())).toList());
     }
 
     @Override
@@ -382,9 +392,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public boolean heard(Peer from, Introduction told) {
-        boolean isMember =
-                told.node().equals(from.id()) && told.cluster().equals(String.valueOf(id));
-        if (isMember) {
+        String ours = String.valueOf(id);
+        boolean isExpected = told.node().equals(from.id());
+        boolean isMember = isExpected && told.cluster().equals(ours);
+        // A majority can elect a leader before the last founder has entered the cluster.
+        if (isMember || (isExpected && told.agreed().equals(ours))) {
             member.common().heard(from.id(), told.capabilities());
         }
         return isMember;

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// A cluster of engines whose machine is a [Tally], so that a test can propose what core would not.
 final class Engines implements AutoCloseable {
@@ -43,6 +44,11 @@ final class Engines implements AutoCloseable {
 
     /// Opens members at once, each with a machine that reads commands up to a format.
     void open(Map<String, Integer> formats) {
+        open(formats, _ -> {});
+    }
+
+    /// @param opened called for each member as soon as it is open
+    void open(Map<String, Integer> formats, Consumer<Engine> opened) {
         Map<String, CompletableFuture<Engine>> opening = new TreeMap<>();
         formats.forEach((id, format) -> {
             Tally machine = new Tally(format);
@@ -50,13 +56,17 @@ final class Engines implements AutoCloseable {
             opening.put(
                     id,
                     CompletableFuture.supplyAsync(
-                            () ->
-                                    new RaftEngineProvider()
-                                            .open(
-                                                    settings(id),
-                                                    machine,
-                                                    _ -> {},
-                                                    Surroundings.REAL),
+                            () -> {
+                                Engine engine =
+                                        new RaftEngineProvider()
+                                                .open(
+                                                        settings(id),
+                                                        machine,
+                                                        _ -> {},
+                                                        Surroundings.REAL);
+                                opened.accept(engine);
+                                return engine;
+                            },
                             Thread::startVirtualThread));
         });
         opening.forEach((id, engine) -> engines.put(id, engine.join()));
@@ -84,8 +94,12 @@ final class Engines implements AutoCloseable {
 
     /// Has a member propose a command, and waits until it is applied there.
     void add(String id, int format, int bytes) {
+        add(of(id), format, bytes);
+    }
+
+    static void add(Engine engine, int format, int bytes) {
         Tally.Add add = new Tally.Add(format, bytes);
-        of(id).propose(add, 0);
+        engine.propose(add, 0);
         add.answer().join();
     }
 

@@ -1,6 +1,7 @@
 package concord.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,6 +46,27 @@ class FormatsTest {
             members.ids().forEach(id -> Durable.await(() -> isAccepted(members, id)));
             members.assertAgree();
             members.ids().forEach(id -> assertEquals(NEW, members.machine(id).reachedFormat()));
+        }
+    }
+
+    @Test
+    void everyMemberOfANewClusterWritesTheNewFormatAsSoonAsItIsOpen() {
+        try (Engines members = new Engines(directory, 3, Map.of())) {
+            members.open(
+                    Map.of("n1", NEW, "n2", NEW, "n3", NEW), engine -> Engines.add(engine, NEW, 0));
+            members.ids().forEach(id -> assertEquals(NEW, members.machine(id).reachedFormat()));
+        }
+    }
+
+    @Test
+    void oneOldFounderHoldsTheNewFormatBack() {
+        try (Engines members = new Engines(directory, 3, Map.of())) {
+            members.open(Map.of("n1", NEW, "n2", NEW, "n3", OLD));
+            for (String id : members.ids()) {
+                assertFalse(isAccepted(members, id), id);
+                members.add(id, OLD, 0);
+                assertEquals(OLD, members.machine(id).reachedFormat());
+            }
         }
     }
 

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 /// The capabilities shared by all members: the newest format that all of them read, and the
 /// smallest of their limits.
 ///
-/// Members exchange capabilities twice a second. A member's last report stays valid while it is
-/// down, until this process exits. A member that has not reported since this one started is assumed
-/// to read only the first release's format and to have no limits.
+/// Members exchange capabilities when they open, and then twice a second. A member's last report
+/// stays valid while it is down, until this process exits. A member that has not reported since
+/// this one started is assumed to read only the first release's format and to have no limits.
 ///
 /// The format never decreases. Once all members read a format, entries use it, and members that
 /// start later learn it from the log. A new member must be able to read it.
@@ -59,6 +59,11 @@ public final class CommonCapabilities {
         if (!told.equals(heard.put(id, told))) {
             update();
         }
+    }
+
+    /// Whether this member's newest format is held back until the given member reports.
+    public synchronized boolean awaits(String id) {
+        return !heard.containsKey(id) && now().commandFormat() < own.commandFormat();
     }
 
     private void update() {

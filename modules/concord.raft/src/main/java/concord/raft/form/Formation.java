@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -44,6 +45,11 @@ public final class Formation {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     private static final long PAUSE_MILLIS = 200;
     private static final long SAY_AGAIN_NANOS = 10_000_000_000L;
+
+    /// Members usually start together, so the first polls follow each other quickly.
+    private static final int QUICK_POLLS = 100;
+
+    private static final long QUICK_PAUSE_MILLIS = 40;
 
     /// Storage for this member's agreement.
     public interface Disk {
@@ -71,6 +77,7 @@ public final class Formation {
     private final Links links;
     private final Disk disk;
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final Map<Peer, Capabilities> reported = new ConcurrentHashMap<>();
     private @Nullable Agreement agreement;
     private String said = "";
     private long saidNanos;
@@ -114,17 +121,23 @@ public final class Formation {
         return agreed != null && agreed.cluster().equals(cluster) ? agreed.members() : List.of();
     }
 
+    /// The capabilities that another member last reported during formation.
+    public Optional<Capabilities> reportedBy(Peer peer) {
+        return Optional.ofNullable(reported.get(peer));
+    }
+
     /// Blocks until this member has formed or joined a cluster.
     ///
     /// @throws ConcordException.OpenFailed if that is impossible, with advice
     public Outcome await() {
         try {
-            while (true) {
+            for (long polls = 0; ; polls++) {
                 if (!outcome.isDone()) {
                     step();
                 }
                 try {
-                    return outcome.get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+                    long pause = polls < QUICK_POLLS ? QUICK_PAUSE_MILLIS : PAUSE_MILLIS;
+                    return outcome.get(pause, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     LOG.log(System.Logger.Level.DEBUG, "no cluster yet");
                 }
@@ -197,6 +210,7 @@ public final class Formation {
                 Introduction other = Introduction.read(call.join());
                 if (!other.node().equals(self.id())) {
                     answers.put(endpoint, other);
+                    reported.put(other.self(endpoint), other.capabilities());
                 } else if (isStatic) {
                     fail(
                             "another member named "

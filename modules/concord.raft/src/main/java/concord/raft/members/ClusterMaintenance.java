@@ -7,6 +7,7 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,9 @@ public final class ClusterMaintenance implements AutoCloseable {
     /// The minimum time a new leader waits for a slow member to report the log time. Without a
     /// reply it uses its wall clock, and a wrong wall clock expires leases early.
     private static final Duration MIN_CLOCK_TIMEOUT = Duration.ofMillis(1_500);
+
+    /// Longer than a probe's timeout, because the other member may be starting too.
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(2);
 
     /// This many consecutive missed probes indicate a partition rather than a pause.
     private static final int PARTITION_MISSES = 3;
@@ -171,8 +175,7 @@ public final class ClusterMaintenance implements AutoCloseable {
         for (Peer peer : view.others()) {
             if (asked.add(peer.id())) {
                 var _ =
-                        links.ask(peer.address(), PeerCall.HELLO, new byte[0], silence)
-                                .thenApply(told -> view.heard(peer, Introduction.read(told)))
+                        hello(peer, silence)
                                 .whenComplete((isMember, failure) -> {
                                     asked.remove(peer.id());
                                     if (failure != null) {
@@ -185,6 +188,21 @@ public final class ClusterMaintenance implements AutoCloseable {
                                 });
             }
         }
+    }
+
+    /// Asks members for their introductions, and waits until each has replied or failed.
+    public void greet(List<Peer> peers) {
+        List<CompletableFuture<Boolean>> replies =
+                peers.stream()
+                        .map(peer -> hello(peer, GREETING_TIMEOUT).exceptionally(_ -> false))
+                        .toList();
+        replies.forEach(CompletableFuture::join);
+    }
+
+    /// Completes with whether the expected member replied.
+    private CompletableFuture<Boolean> hello(Peer peer, Duration timeout) {
+        return links.ask(peer.address(), PeerCall.HELLO, new byte[0], timeout)
+                .thenApply(told -> view.heard(peer, Introduction.read(told)));
     }
 
     private static String reason(Throwable failure) {

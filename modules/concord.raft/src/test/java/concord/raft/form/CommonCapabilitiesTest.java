@@ -1,6 +1,7 @@
 package concord.raft.form;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,6 +94,16 @@ class CommonCapabilitiesTest {
                 refusal.contains(
                         "command format 6, but support for it is not yet confirmed by n2."),
                 refusal);
+    }
+
+    @Test
+    void aReportIsAwaitedOnlyWhileItHoldsTheFormatBack() {
+        common.members(List.of("n1", "n2", "n3"));
+        common.heard("n2", OWN);
+        assertFalse(common.awaits("n2"));
+        assertTrue(common.awaits("n3"));
+        reached.set(OWN.commandFormat());
+        assertFalse(common.awaits("n3"));
     }
 
     private static String refusal(Executable call, String code) {
