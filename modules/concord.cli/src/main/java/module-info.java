@@ -6,7 +6,6 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @uses concord.core.spi.AuditReaderProvider reads the audit trail for `concord audit`
 /// @uses concord.core.spi.ConsoleProvider decides whether the start banner names the console
-/// @uses concord.core.spi.EndpointProvider every server that is linked, started over the store
 @NullMarked
 module concord.cli {
     requires com.fasterxml.jackson.core; // answers as JSON, written as they come
@@ -25,7 +24,6 @@ module concord.cli {
 
     uses concord.core.spi.AuditReaderProvider;
     uses concord.core.spi.ConsoleProvider;
-    uses concord.core.spi.EndpointProvider;
 
     provides concord.core.spi.ObserverProvider with
             concord.cli.log.LogProvider;

@@ -22,11 +22,15 @@ module concord.core {
     exports concord.core.audit;
     exports concord.core.auth;
     exports concord.core.face to
-            concord.client;
+            concord.client,
+            concord.etcd;
     exports concord.core.recipe;
     exports concord.core.request to
-            concord.client;
+            concord.client,
+            concord.etcd;
     exports concord.core.spi;
+    exports concord.core.value to
+            concord.etcd;
 
     uses concord.core.spi.EngineProvider;
     uses concord.core.spi.EndpointProvider;

@@ -154,7 +154,7 @@ final class StoreWay implements Way {
                         case Deleted deleted -> "deleted " + deleted.existed();
                         case Touched touched ->
                                 touched.outcome() == Outcome.DONE ? "ok" : "not_found";
-                        case Got _, Page _ -> throw new AssertionError();
+                        default -> throw new AssertionError();
                     };
             told.merge(keys.get(i), one, (first, last) -> last);
         }

@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Index;
 import concord.core.Key;
+import concord.core.Lease;
 import concord.core.Lifetime;
 import concord.core.Value;
 import concord.core.auth.AccessRole;
@@ -21,6 +22,7 @@ import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
 import concord.core.request.MemberRequest;
+import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
 import concord.proto.Access;
 import concord.proto.Entries;
@@ -124,6 +126,8 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
             case AccessRequest<?> access -> answer(access, remote);
             case MemberRequest<?> member -> answer(member, remote);
             case BackupRequest<?> backup -> new RemoteBackups(remote).answer(backup);
+            case ProtocolRequest<?> _ ->
+                    throw new IllegalArgumentException("only a local member answers " + request);
             case AuditRequest<?> _ ->
                     throw new ConcordException.InvalidRequest(
                             "this client cannot read the audit trail; use HTTP or 'concord audit'");
@@ -132,15 +136,8 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
 
     private static Object answer(LeaseRequest<?> request, Remote remote) {
         return switch (request) {
-            case LeaseRequest.Grant(Duration ttl) ->
-                    Leases.lease(
-                            remote.ask(
-                                            LeaseGrpc.getGrantMethod(),
-                                            GrantRequest.newBuilder()
-                                                    .setTtlMillis(Lifetime.checked(ttl).toMillis())
-                                                    .build(),
-                                            Repeat.UNSEEN_WRITE)
-                                    .getLease());
+            case LeaseRequest.Grant(Duration ttl) -> grant(0, ttl, remote);
+            case LeaseRequest.GrantChosen(long id, Duration ttl) -> grant(id, ttl, remote);
             case LeaseRequest.KeepAlive(long id) -> {
                 // Uses the stream for a single request and response.
                 var response =
@@ -177,6 +174,24 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                             .map(Leases::lease)
                             .toList();
         };
+    }
+
+    /// @param id the chosen id, or 0
+    private static Lease grant(long id, Duration ttl, Remote remote) {
+        var request =
+                GrantRequest.newBuilder()
+                        .setId(id)
+                        .setTtlMillis(Lifetime.checked(ttl).toMillis())
+                        .build();
+        Lease lease =
+                Leases.lease(
+                        remote.ask(LeaseGrpc.getGrantMethod(), request, Repeat.UNSEEN_WRITE)
+                                .getLease());
+        if (id != 0 && lease.id() != id) {
+            throw new ConcordException.InvalidRequest(
+                    "the server does not support chosen lease ids; upgrade it");
+        }
+        return lease;
     }
 
     private static Optional<InfoResponse> lease(long id, Remote remote) {

@@ -14,6 +14,7 @@ import concord.core.spi.EngineProvider;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperatorPage;
+import concord.core.spi.Principal;
 import concord.core.spi.RequestObserver;
 import concord.core.spi.StoreMemory;
 import concord.core.spi.Surroundings;
@@ -27,6 +28,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// A member of a Concord cluster inside this process. Open one, use its [#store()], close it.
 ///
@@ -228,6 +230,14 @@ public final class Concord implements AutoCloseable {
         return member.admit(token, arrival);
     }
 
+    /// Like [#admit], for a server that identifies its callers itself.
+    ///
+    /// @param principal is asked at every check, and throws [ConcordException.Unauthorized] if the
+    ///   caller's credentials are not valid
+    public Access admitAs(Supplier<Principal> principal, Arrival arrival) {
+        return member.admitAs(principal, arrival);
+    }
+
     /// The observer to which a server reports each network request; a no-op if none is installed.
     public RequestObserver requests() {
         return observers.seeingRequests();
@@ -285,9 +295,11 @@ public final class Concord implements AutoCloseable {
     /// @return the addresses that they listen on
     /// @throws ConcordException.OpenFailed if no server is installed or one cannot listen
     public synchronized List<String> serve() {
-        for (EndpointProvider provider : ServiceLoader.load(EndpointProvider.class)) {
+        for (EndpointProvider provider : EndpointProvider.linked()) {
             try {
-                endpoints.add(provider.start(settings, this));
+                if (provider.isEnabled(settings)) {
+                    endpoints.add(provider.start(settings, this));
+                }
             } catch (LinkageError e) {
                 throw new ConcordException.OpenFailed(
                         "the server does not work with another version of a library that stands before"
@@ -299,7 +311,7 @@ public final class Concord implements AutoCloseable {
         }
         if (endpoints.isEmpty()) {
             throw new ConcordException.OpenFailed(
-                    "no server is linked: add the module concord.web");
+                    "no server is linked: add the module concord.web, and leave http.enabled on");
         }
         return endpoints.stream().map(EndpointProvider.Endpoint::address).toList();
     }

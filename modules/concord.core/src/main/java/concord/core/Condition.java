@@ -1,5 +1,7 @@
 package concord.core;
 
+import java.util.Optional;
+
 /// A precondition on a key, which guards a write or selects the branch of a transaction. Conditions
 /// are declarative, so every member evaluates them identically.
 public sealed interface Condition {
@@ -76,4 +78,26 @@ public sealed interface Condition {
     ///
     /// @param predicate the predicate to satisfy
     record Where(Predicate predicate) implements Condition {}
+
+    /// Compares the value as unsigned bytes, whatever its type. JSON counts as its minified text.
+    ///
+    /// @param comparison the operator
+    /// @param operand the right-hand operand
+    record Bytewise(Comparison comparison, Value operand) implements Condition {}
+
+    /// Extends a [Txn.Compare] to all keys from its own key up to a bound. An empty range counts as
+    /// one absent key. Not allowed as the condition of a single write.
+    ///
+    /// @param end the exclusive upper bound; empty for none
+    /// @param each the condition that every key must satisfy
+    record UpTo(Optional<Key> end, Condition each) implements Condition {
+
+        /// @throws ConcordException.InvalidRequest if `each` does not test a single key
+        public UpTo {
+            if (each instanceof UpTo || each instanceof Always) {
+                throw new ConcordException.InvalidRequest(
+                        "a compare of a range needs a condition that tests a single key");
+            }
+        }
+    }
 }

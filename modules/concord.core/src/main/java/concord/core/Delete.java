@@ -8,6 +8,11 @@ package concord.core;
 public record Delete(Key key, Condition condition, boolean returnsPrevious)
         implements Mutation<Deleted> {
 
+    /// @throws ConcordException.InvalidRequest if the condition covers a range
+    public Delete {
+        SoleCondition.requireOneKey(condition);
+    }
+
     /// Removes `key`.
     public static Delete of(Key key) {
         return new Delete(key, Condition.ALWAYS, false);

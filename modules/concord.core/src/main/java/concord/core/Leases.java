@@ -13,6 +13,13 @@ public interface Leases {
     ///   [Lifetime#LONGEST_TTL]
     Lease grant(Duration ttl);
 
+    /// Grants a lease with a chosen id, which may be any number but 0. It takes no revision.
+    ///
+    /// @throws ConcordException.ConditionFailed if a lease with this id exists
+    default Lease grant(long id, Duration ttl) {
+        throw new UnsupportedOperationException(getClass() + " does not support chosen lease ids");
+    }
+
     /// Renews a lease for its full TTL, starting now.
     ///
     /// @throws ConcordException.NotFound if the lease has expired or does not exist

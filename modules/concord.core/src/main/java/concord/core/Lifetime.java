@@ -22,6 +22,10 @@ public sealed interface Lifetime {
     ///
     /// @throws ConcordException.InvalidRequest if `id` is not positive
     static Lifetime lease(long id) {
+        if (id < 1) {
+            throw new ConcordException.InvalidRequest(
+                    "lease is " + id + "; the id of a lease is positive");
+        }
         return new Leased(id);
     }
 
@@ -59,11 +63,10 @@ public sealed interface Lifetime {
     /// @param id the id of the lease
     record Leased(long id) implements Lifetime {
 
-        /// Rejects an id that is not positive.
+        /// Rejects the id 0. Only a lease with a chosen id can be negative.
         public Leased {
-            if (id < 1) {
-                throw new ConcordException.InvalidRequest(
-                        "lease is " + id + "; the id of a lease is positive");
+            if (id == 0) {
+                throw new ConcordException.InvalidRequest("lease is 0, which stands for no lease");
             }
         }
     }

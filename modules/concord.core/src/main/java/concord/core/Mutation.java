@@ -6,7 +6,7 @@ import java.util.Optional;
 ///
 /// @param <R> its result
 public sealed interface Mutation<R extends Mutation.Effect> extends Operation
-        permits Put, Delete, Touch {
+        permits Put, Amend, Delete, Touch {
 
     /// The key that is written.
     Key key();

@@ -1,4 +1,4 @@
 package concord.core;
 
 /// One step of a bulk or a transaction.
-public sealed interface Operation permits Mutation, Get, Range {}
+public sealed interface Operation permits Mutation, Get, Range, CountedRange, DeleteRange, Txn {}

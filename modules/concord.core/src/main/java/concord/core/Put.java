@@ -22,6 +22,7 @@ public record Put(
 
     /// @throws ConcordException.InvalidRequest when there is no value
     public Put {
+        SoleCondition.requireOneKey(condition);
         if (value == null) {
             throw new ConcordException.InvalidRequest(
                     "the value is null: to remove a key, delete it; to store a null of JSON, put"

@@ -55,6 +55,16 @@ public record Range(
         return from.isEmpty() && to.isEmpty() && after.isEmpty() && revision.isEmpty();
     }
 
+    /// Returns whether this range only selects keys, without options for reading them.
+    boolean hasOnlyBounds() {
+        return limit.isEmpty() && after.isEmpty() && revision.isEmpty() && !keysOnly && !descending;
+    }
+
+    /// Returns the only key that this range can contain, if it is closed around one.
+    public Optional<Key> onlyKey() {
+        return toInclusive && from.equals(to) && after.isEmpty() ? from : Optional.empty();
+    }
+
     /// Returns the range of keys with a binary prefix. An empty prefix matches all keys.
     ///
     /// @throws ConcordException.InvalidKey if the prefix exceeds the maximum key length
@@ -92,7 +102,7 @@ public record Range(
         return of(Optional.of(from), Optional.empty(), false);
     }
 
-    private static Range of(Optional<Key> from, Optional<Key> to, boolean toInclusive) {
+    static Range of(Optional<Key> from, Optional<Key> to, boolean toInclusive) {
         return new Range(
                 from,
                 to,

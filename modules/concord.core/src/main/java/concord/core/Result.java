@@ -1,4 +1,5 @@
 package concord.core;
 
 /// The result of an [Operation].
-public sealed interface Result permits Mutation.Effect, Got, Page {}
+public sealed interface Result
+        permits Mutation.Effect, Got, Page, CountedPage, DeletedRange, TxnResult {}

@@ -100,12 +100,23 @@ public final class Setting<T> {
     /// empty value.
     public static Setting<OptionalInt> numberOr(
             String word, String name, int defaultValue, int min, int max, String description) {
-        Setting<Integer> number = number(name, defaultValue, min, max, description);
+        return numberOr(word, name, OptionalInt.of(defaultValue), min, max, description);
+    }
+
+    /// A whole number within bounds, or a word that stands for none, which may be the default.
+    public static Setting<OptionalInt> numberOr(
+            String word,
+            String name,
+            OptionalInt defaultValue,
+            int min,
+            int max,
+            String description) {
+        Setting<Integer> number = number(name, defaultValue.orElse(min), min, max, description);
         return new Setting<>(
                 name,
                 description,
                 number.allowed + ", or " + word,
-                OptionalInt.of(defaultValue),
+                defaultValue,
                 text ->
                         Typed.word(text).equals(word)
                                 ? OptionalInt.empty()

@@ -21,4 +21,12 @@ final class SoleCondition {
         }
         return next;
     }
+
+    /// Rejects a condition that is not about the written key alone.
+    static void requireOneKey(Condition condition) {
+        if (condition instanceof Condition.UpTo) {
+            throw new ConcordException.InvalidRequest(
+                    "the condition of a write covers a range; make it a compare of a transaction");
+        }
+    }
 }

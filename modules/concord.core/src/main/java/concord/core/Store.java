@@ -116,6 +116,13 @@ public interface Store {
     ///   of results
     TxnResult txn(Txn txn);
 
+    /// Deletes all keys of a range at one revision.
+    ///
+    /// @throws ConcordException.InvalidRequest if the range has more than bounds
+    default DeletedRange deleteRange(Range range) {
+        return (DeletedRange) txn(Txn.of(DeleteRange.of(range))).results().getFirst();
+    }
+
     /// A page of a range.
     Page list(Range range);
 

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /// otherwise the `failure` operations do. Operations run in order and see the effects of earlier
 /// ones. All writes share one revision.
 ///
+/// An operation may itself be a transaction. All compares, including nested ones, see the state
+/// before the first operation.
+///
 /// ```java
 /// Txn.when("account/a", Condition.version(3))
 ///         .then(Put.of("account/a", less), Put.of("account/b", more))
@@ -25,7 +28,11 @@ public record Txn(
         List<Compare> compares,
         List<Operation> success,
         List<Operation> failure,
-        Optional<String> idempotencyKey) {
+        Optional<String> idempotencyKey)
+        implements Operation {
+
+    /// The maximum number of nesting levels, including the outermost transaction.
+    public static final int DEPTH_MAX = 32;
 
     /// The maximum length of an idempotency key, in UTF-8 bytes.
     public static final int IDEMPOTENCY_KEY_MAX_BYTES = 255;
@@ -46,7 +53,15 @@ public record Txn(
     ///
     /// @param key the key
     /// @param condition the condition
-    public record Compare(Key key, Condition condition) {}
+    public record Compare(Key key, Condition condition) {
+
+        /// Returns the keys that are tested: one, unless the condition is a [Condition.UpTo].
+        public Range range() {
+            return condition instanceof Condition.UpTo(var end, _)
+                    ? Range.of(Optional.of(key), end, false)
+                    : Range.closed(key, key);
+        }
+    }
 
     /// Keeps copies of the lists.
     ///
@@ -76,6 +91,24 @@ public record Txn(
                     "revision is not allowed for a range within a transaction, which always reads"
                             + " the latest state");
         }
+        if (operation instanceof Txn nested && nested.idempotencyKey.isPresent()) {
+            throw new ConcordException.InvalidRequest(
+                    "a nested transaction has an idempotency_key; give it to the outermost one");
+        }
+        if (depth(operation) >= DEPTH_MAX) {
+            throw new ConcordException.InvalidRequest(
+                    "transactions are nested more than " + DEPTH_MAX + " deep; flatten them");
+        }
+    }
+
+    private static int depth(Operation operation) {
+        return operation instanceof Txn txn
+                ? 1 + txn.branches().mapToInt(Txn::depth).max().orElse(0)
+                : 0;
+    }
+
+    private Stream<Operation> branches() {
+        return Stream.concat(success.stream(), failure.stream());
     }
 
     /// Returns an unconditional transaction.
@@ -118,8 +151,15 @@ public record Txn(
 
     /// Returns whether both branches are read-only.
     public boolean onlyReads() {
-        return Stream.concat(success.stream(), failure.stream())
-                .allMatch(operation -> operation instanceof Get || operation instanceof Range);
+        return branches().allMatch(Txn::onlyReads);
+    }
+
+    private static boolean onlyReads(Operation operation) {
+        return switch (operation) {
+            case Get _, Range _, CountedRange _ -> true;
+            case Mutation<?> _, DeleteRange _ -> false;
+            case Txn nested -> nested.onlyReads();
+        };
     }
 
     /// Returns a copy with an idempotency key, so that retries do not run it again.

@@ -34,11 +34,7 @@ public record Watch(
                     "from_revision is " + from.getAsLong() + "; the first revision is 1");
         }
         pattern.ifPresent(KeyFilter::compile);
-        if (range.limit().isPresent()
-                || range.after().isPresent()
-                || range.revision().isPresent()
-                || range.keysOnly()
-                || range.descending()) {
+        if (!range.hasOnlyBounds()) {
             throw new ConcordException.InvalidRequest(
                     "range has more than bounds; a watch has no order, limit, cursor or revision");
         }

@@ -1,9 +1,14 @@
 package concord.json;
 
+import concord.core.Amend;
 import concord.core.Comparison;
 import concord.core.Condition;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Get;
 import concord.core.Got;
 import concord.core.Key;
@@ -43,11 +48,15 @@ public final class TxnFields {
     ///
     /// @throws concord.core.ConcordException.InvalidRequest when they make none
     public static Txn read(JsonFields body) {
+        return read(body, 1);
+    }
+
+    private static Txn read(JsonFields body, int depth) {
         body.only(Set.of("compare", "success", "failure", "idempotency_key"));
         return new Txn(
                 list(body, "compare").stream().map(TxnFields::compare).toList(),
-                list(body, "success").stream().map(TxnFields::operation).toList(),
-                list(body, "failure").stream().map(TxnFields::operation).toList(),
+                list(body, "success").stream().map(it -> operation(it, depth)).toList(),
+                list(body, "failure").stream().map(it -> operation(it, depth)).toList(),
                 body.given("idempotency_key").map(JsonSlice::text));
     }
 
@@ -97,8 +106,8 @@ public final class TxnFields {
                 .orElseThrow(() -> op.refused("must be =, !=, <, <=, > or >="));
     }
 
-    private static Operation operation(JsonSlice item) {
-        String form = "{\"put\": {…}} or with get, delete, touch or range";
+    private static Operation operation(JsonSlice item, int depth) {
+        String form = "{\"put\": {…}} or with get, delete, touch, range, delete_range or txn";
         JsonFields fields = item.object(form);
         if (fields.all().size() != 1) {
             throw item.refused("must have one field: " + form);
@@ -113,6 +122,13 @@ public final class TxnFields {
             case "touch" ->
                     Touch.of(key(details.only(Set.of(KEY, "ttl"))), details.required("ttl").ttl());
             case "range" -> range(details);
+            case "delete_range" -> deleteRange(what, details);
+            case "txn" -> {
+                if (depth == Txn.DEPTH_MAX) {
+                    throw what.refused("is nested more than " + Txn.DEPTH_MAX + " deep");
+                }
+                yield read(details, depth + 1);
+            }
             default -> throw item.refused("has no operation that is known: " + form);
         };
     }
@@ -121,6 +137,17 @@ public final class TxnFields {
         details.only(DELETE_FIELDS);
         Delete delete = Delete.of(key(details)).when(ConditionFields.of(details));
         return details.flag(PutFields.RETURN_PREVIOUS) ? delete.returningPrevious() : delete;
+    }
+
+    private static DeleteRange deleteRange(JsonSlice item, JsonFields details) {
+        details.only(Set.of("prefix", "from", "to", "all", PutFields.RETURN_PREVIOUS));
+        Range range =
+                Ranges.of(text(details, "prefix"), text(details, "from"), text(details, "to"));
+        if (range.isWhole() != details.flag("all")) {
+            throw item.refused(
+                    "needs either a prefix or bounds that are not empty, or \"all\": true");
+        }
+        return new DeleteRange(range, details.flag(PutFields.RETURN_PREVIOUS));
     }
 
     private static Range range(JsonFields details) {
@@ -144,11 +171,13 @@ public final class TxnFields {
     /// The name of the field that holds an operation, and its result.
     public static String name(Operation operation) {
         return switch (operation) {
-            case Put _ -> "put";
+            case Put _, Amend _ -> "put";
             case Delete _ -> "delete";
             case Touch _ -> "touch";
             case Get _ -> "get";
-            case Range _ -> "range";
+            case Range _, CountedRange _ -> "range";
+            case DeleteRange _ -> "delete_range";
+            case Txn _ -> "txn";
         };
     }
 
@@ -175,6 +204,16 @@ public final class TxnFields {
             case Deleted deleted -> {
                 json.flag("deleted", deleted.existed());
                 write(json, deleted, form);
+            }
+            case TxnResult nested -> write(json, (Txn) operation, nested, form);
+            case DeletedRange(long count, _, var previous) -> {
+                json.number("deleted", count);
+                json.objects(
+                        "previous", previous, (it, entry) -> form.write(it, entry, true, true));
+            }
+            case CountedPage(var entries, long count, _) -> {
+                json.number("count", count);
+                json.objects("entries", entries, (it, entry) -> form.write(it, entry, true, true));
             }
             case Got(var entry) when entry.isPresent() ->
                     json.object("entry", it -> form.write(it, entry.get(), true, true));

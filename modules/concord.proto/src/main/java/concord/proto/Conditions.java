@@ -1,8 +1,11 @@
 package concord.proto;
 
+import concord.core.Comparison;
 import concord.core.Condition;
 import concord.core.Predicate;
+import concord.core.Value;
 import concord.proto.v1.NumberCondition;
+import concord.proto.v1.RangeCondition;
 import concord.proto.v1.ValueCondition;
 import java.util.Optional;
 
@@ -21,15 +24,23 @@ public final class Conditions {
             case Condition.Numbered numbered ->
                     Optional.of(message.setNumber(number(numbered)).build());
             case Condition.Valued(var comparison, var operand) ->
-                    Optional.of(
-                            message.setValue(
-                                            ValueCondition.newBuilder()
-                                                    .setComparison(Names.message(comparison))
-                                                    .setOperand(Entries.message(operand)))
-                                    .build());
+                    Optional.of(message.setValue(value(comparison, operand)).build());
+            case Condition.Bytewise(var comparison, var operand) ->
+                    Optional.of(message.setBytewise(value(comparison, operand)).build());
+            case Condition.UpTo(var end, var each) -> {
+                var range = RangeCondition.newBuilder().setEach(message(each).orElseThrow());
+                end.ifPresent(key -> range.setEnd(Entries.bytes(key)));
+                yield Optional.of(message.setUpTo(range).build());
+            }
             case Condition.Where(var predicate) ->
                     Optional.of(message.setWhere(predicate.toJson()).build());
         };
+    }
+
+    private static ValueCondition.Builder value(Comparison comparison, Value operand) {
+        return ValueCondition.newBuilder()
+                .setComparison(Names.message(comparison))
+                .setOperand(Entries.message(operand));
     }
 
     private static NumberCondition number(Condition.Numbered numbered) {
@@ -60,6 +71,15 @@ public final class Conditions {
                     new Condition.Valued(
                             Names.comparison(condition.getValue().getComparison()),
                             Entries.value(condition.getValue().getOperand()));
+            case BYTEWISE ->
+                    new Condition.Bytewise(
+                            Names.comparison(condition.getBytewise().getComparison()),
+                            Entries.value(condition.getBytewise().getOperand()));
+            case UP_TO -> {
+                RangeCondition range = condition.getUpTo();
+                yield new Condition.UpTo(
+                        Entries.key(range.hasEnd(), range.getEnd()), condition(range.getEach()));
+            }
             case WHERE -> new Condition.Where(Predicate.parse(condition.getWhere()));
             case KIND_NOT_SET ->
                     throw Unknown.request(

@@ -1,8 +1,14 @@
 package concord.proto;
 
+import concord.core.Amend;
 import concord.core.Compression;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
+import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Got;
 import concord.core.Lifetime;
@@ -13,8 +19,13 @@ import concord.core.Range;
 import concord.core.Result;
 import concord.core.Touch;
 import concord.core.Touched;
+import concord.core.Txn;
+import concord.core.TxnResult;
 import concord.core.Written;
+import concord.proto.v1.AmendRequest;
 import concord.proto.v1.Consistency;
+import concord.proto.v1.CountedResult;
+import concord.proto.v1.DeleteRangeRequest;
 import concord.proto.v1.DeleteRequest;
 import concord.proto.v1.DeleteResult;
 import concord.proto.v1.GetRequest;
@@ -27,6 +38,8 @@ import concord.proto.v1.RangeResponse;
 import concord.proto.v1.TouchRequest;
 import concord.proto.v1.TouchResult;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /// Operations on keys and their results.
 public final class Operations {
@@ -77,9 +90,51 @@ public final class Operations {
     private static Lifetime lifetime(PutRequest request) {
         return switch (request.getLifetimeCase()) {
             case TTL_MILLIS -> Lifetime.ttl(Duration.ofMillis(request.getTtlMillis()));
-            case LEASE -> Lifetime.lease(request.getLease());
+            case LEASE -> new Lifetime.Leased(request.getLease());
             case LIFETIME_NOT_SET -> Lifetime.UNLIMITED;
         };
+    }
+
+    private static AmendRequest.Builder message(Amend amend) {
+        var request =
+                AmendRequest.newBuilder()
+                        .setKey(Entries.bytes(amend.key()))
+                        .setReturnPrevious(amend.returnsPrevious());
+        amend.value().ifPresent(it -> request.setValue(Entries.message(it)));
+        return switch (amend.lifetime().orElse(null)) {
+            case null -> request;
+            case Lifetime.Unlimited _ -> request.setLease(0);
+            case Lifetime.Ttl ttl -> request.setTtlMillis(ttl.ttl().toMillis());
+            case Lifetime.Leased leased -> request.setLease(leased.id());
+        };
+    }
+
+    private static Amend amend(AmendRequest request) {
+        long lease = request.getLease();
+        Optional<Lifetime> lifetime =
+                switch (request.getLifetimeCase()) {
+                    case TTL_MILLIS ->
+                            Optional.of(Lifetime.ttl(Duration.ofMillis(request.getTtlMillis())));
+                    case LEASE ->
+                            Optional.of(
+                                    lease == 0 ? Lifetime.UNLIMITED : new Lifetime.Leased(lease));
+                    case LIFETIME_NOT_SET -> Optional.empty();
+                };
+        return new Amend(
+                Entries.key(request.getKey()),
+                request.hasValue()
+                        ? Optional.of(Entries.value(request.getValue()))
+                        : Optional.empty(),
+                lifetime,
+                request.getReturnPrevious());
+    }
+
+    private static DeleteRange deleteRange(DeleteRangeRequest request) {
+        if (!request.hasKeys()) {
+            throw Unknown.request(
+                    "keys of delete_range is missing; an empty prefix means all keys");
+        }
+        return new DeleteRange(Ranges.range(request.getKeys()), request.getReturnPrevious());
     }
 
     /// A delete as a message.
@@ -124,6 +179,16 @@ public final class Operations {
             case Delete delete -> message.setDelete(message(delete)).build();
             case Touch touch -> message.setTouch(message(touch)).build();
             case Range range -> message.setRange(Ranges.message(range)).build();
+            case Amend amend -> message.setAmend(message(amend)).build();
+            case CountedRange(Range range) ->
+                    message.setCountedRange(Ranges.message(range)).build();
+            case DeleteRange(Range range, boolean previous) ->
+                    message.setDeleteRange(
+                                    DeleteRangeRequest.newBuilder()
+                                            .setKeys(Ranges.keys(range))
+                                            .setReturnPrevious(previous))
+                            .build();
+            case Txn nested -> message.setTxn(Transactions.message(nested)).build();
         };
     }
 
@@ -135,6 +200,10 @@ public final class Operations {
             case DELETE -> delete(operation.getDelete());
             case TOUCH -> touch(operation.getTouch());
             case RANGE -> range(operation.getRange());
+            case AMEND -> amend(operation.getAmend());
+            case COUNTED_RANGE -> new CountedRange(range(operation.getCountedRange()));
+            case DELETE_RANGE -> deleteRange(operation.getDeleteRange());
+            case TXN -> Transactions.txn(operation.getTxn());
             case KIND_NOT_SET ->
                     throw Unknown.request(
                             "an operation is empty; set one of put, get, delete, touch and range");
@@ -190,15 +259,22 @@ public final class Operations {
                 .build();
     }
 
-    /// Any result as a message.
-    ///
-    /// @param keysOnly whether to omit the values of a range
-    static OperationResult message(Result result, boolean keysOnly) {
+    /// The result of any operation as a message.
+    static OperationResult message(Operation operation, Result result) {
+        boolean keysOnly =
+                (operation instanceof CountedRange(Range counted) ? counted : operation)
+                                instanceof Range range
+                        && range.keysOnly();
         var message = OperationResult.newBuilder();
         switch (result) {
             case Written written -> message.setPut(message(written));
             case Deleted deleted -> message.setDelete(message(deleted));
             case Touched touched -> message.setTouch(message(touched));
+            case TxnResult nested -> message.setTxn(Transactions.message((Txn) operation, nested));
+            case CountedPage(var entries, long count, long revision) ->
+                    message.setCountedRange(counted(entries, keysOnly, count, revision));
+            case DeletedRange(long count, long revision, var previous) ->
+                    message.setDeleteRange(counted(previous, false, count, revision));
             case Got got -> {
                 var read = GetResult.newBuilder();
                 got.entry().ifPresent(it -> read.setEntry(Entries.message(it)));
@@ -212,6 +288,13 @@ public final class Operations {
             }
         }
         return message.build();
+    }
+
+    private static CountedResult.Builder counted(
+            List<Entry> entries, boolean keysOnly, long count, long revision) {
+        var result = CountedResult.newBuilder().setCount(count).setRevision(revision);
+        entries.forEach(it -> result.addEntries(Entries.message(it, keysOnly)));
+        return result;
     }
 
     /// Reads a result from a message.
@@ -238,6 +321,21 @@ public final class Operations {
             case GET ->
                     new Got(Entries.entry(result.getGet().hasEntry(), result.getGet().getEntry()));
             case RANGE -> page(result.getRange());
+            case TXN -> Transactions.result(result.getTxn());
+            case COUNTED_RANGE -> {
+                var page = result.getCountedRange();
+                yield new CountedPage(
+                        Entries.entries(page.getEntriesList()),
+                        page.getCount(),
+                        page.getRevision());
+            }
+            case DELETE_RANGE -> {
+                var deleted = result.getDeleteRange();
+                yield new DeletedRange(
+                        deleted.getCount(),
+                        deleted.getRevision(),
+                        Entries.entries(deleted.getEntriesList()));
+            }
             case KIND_NOT_SET -> throw Unknown.answer("a result");
         };
     }

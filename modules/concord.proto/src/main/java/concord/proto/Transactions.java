@@ -1,7 +1,6 @@
 package concord.proto;
 
 import concord.core.Operation;
-import concord.core.Range;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.proto.v1.Compare;
@@ -61,11 +60,7 @@ public final class Transactions {
                         .setRevision(result.revision());
         List<Operation> executed = result.succeeded() ? txn.success() : txn.failure();
         for (int i = 0; i < result.results().size(); i++) {
-            boolean keysOnly =
-                    i < executed.size()
-                            && executed.get(i) instanceof Range range
-                            && range.keysOnly();
-            response.addResults(Operations.message(result.results().get(i), keysOnly));
+            response.addResults(Operations.message(executed.get(i), result.results().get(i)));
         }
         return response.build();
     }

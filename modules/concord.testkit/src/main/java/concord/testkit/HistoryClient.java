@@ -8,11 +8,9 @@ import concord.core.Get;
 import concord.core.Got;
 import concord.core.Key;
 import concord.core.Operation;
-import concord.core.Page;
 import concord.core.Put;
 import concord.core.Result;
 import concord.core.Store;
-import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
@@ -119,8 +117,7 @@ public final class HistoryClient {
             case Written written -> answer(written);
             case Deleted deleted -> answer(deleted);
             case Got(Optional<Entry> entry) -> answer(entry);
-            case Touched _, Page _ ->
-                    throw new IllegalStateException("unexpected result: " + result);
+            default -> throw new IllegalStateException("unexpected result: " + result);
         };
     }
 

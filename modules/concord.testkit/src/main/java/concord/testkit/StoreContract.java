@@ -3,20 +3,38 @@ package concord.testkit;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Amend;
+import concord.core.Comparison;
+import concord.core.ConcordException;
+import concord.core.Condition;
 import concord.core.Consistency;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.ErrorCode;
+import concord.core.Get;
 import concord.core.Key;
+import concord.core.Lifetime;
+import concord.core.Operation;
 import concord.core.Outcome;
 import concord.core.Put;
+import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.core.Txn;
+import concord.core.TxnResult;
 import concord.core.Value;
 import concord.core.Written;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,6 +122,64 @@ public abstract class StoreContract {
                     store().delete("absent"));
         }
         assertEquals(revision + 1, store().put("other", Value.of("value")).revision());
+    }
+
+    @Test
+    void aRangeIsDeletedAtOneRevision() {
+        List.of("a/1", "a/2").forEach(key -> store().put(key, 1));
+        long revision = store().put("b", 1).revision();
+        assertEquals(
+                new DeletedRange(2, revision + 1, List.of()),
+                store().deleteRange(Range.prefix("a/")));
+        assertEquals(
+                new DeletedRange(0, revision + 1, List.of()),
+                store().deleteRange(Range.prefix("a/")));
+        assertEquals(1, store().count(Range.all()));
+    }
+
+    @Test
+    void nestedComparesSeeTheStateBeforeTheTransaction() {
+        long first = store().put("key", Value.of("old")).revision();
+        Condition unchanged =
+                new Condition.UpTo(
+                        Optional.empty(),
+                        new Condition.Bytewise(Comparison.EQUAL, Value.of("old")));
+        Txn nested =
+                Txn.when("a", unchanged)
+                        .then(
+                                new CountedRange(Range.all().at(first)),
+                                DeleteRange.of(Range.all()).returningPrevious());
+        TxnResult result = store().txn(Txn.of(Put.of("key", Value.of("new")), nested));
+        assertEquals(
+                new TxnResult(
+                        true,
+                        first + 1,
+                        List.of(
+                                new CountedPage(
+                                        List.of(entry("old", first, first, 1)), 1, first + 1),
+                                new DeletedRange(
+                                        1, first + 1, List.of(entry("new", first, first + 1, 2))))),
+                result.results().getLast());
+    }
+
+    @Test
+    void nestedOperationsCountTowardsTheBatchLimit() {
+        Txn half = Txn.of(Collections.nCopies(300, Get.of("key")).toArray(Operation[]::new));
+        assertTrue(store().txn(Txn.of(half).otherwise(half)).succeeded());
+        assertThrows(ConcordException.BatchTooLarge.class, () -> store().txn(Txn.of(half, half)));
+    }
+
+    @Test
+    void anAmendKeepsALeaseWithAChosenId() {
+        Duration ttl = Duration.ofHours(1);
+        assertEquals(-7, store().leases().grant(-7, ttl).id());
+        assertThrows(ConcordException.ConditionFailed.class, () -> store().leases().grant(-7, ttl));
+        Amend amend = new Amend(Key.of("key"), Optional.of(Value.of(2)), Optional.empty(), false);
+        assertThrows(ConcordException.NotFound.class, () -> store().apply(amend));
+        store().put(Put.of("key", Value.of(1)).lifetime(new Lifetime.Leased(-7)));
+        store().apply(amend);
+        assertEquals(Optional.of(2), store().get("key", Integer.class));
+        assertEquals(List.of(Key.of("key")), store().leases().keys(-7));
     }
 
     @Test

@@ -1,5 +1,9 @@
 package concord.cli.remote;
 
+import concord.core.CountedPage;
+import concord.core.CountedRange;
+import concord.core.DeleteRange;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Got;
@@ -9,6 +13,8 @@ import concord.core.Outcome;
 import concord.core.Page;
 import concord.core.Range;
 import concord.core.Result;
+import concord.core.Txn;
+import concord.core.TxnResult;
 import concord.json.TxnFields;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +28,18 @@ final class TxnAnswer {
         switch (result) {
             case Mutation.Effect effect ->
                     outcome(table, operation, effect.outcome(), effect.previous());
+            case DeletedRange(long count, _, var previous) -> {
+                table.row("delete_range", count + " deleted", "-", "-", "-");
+                previous.forEach(it -> entry(table, "delete_range", "before", it, false));
+            }
+            case TxnResult(boolean succeeded, _, var results) -> {
+                table.row("txn", succeeded ? "succeeded" : "failed", "-", "-", "-");
+                Txn nested = (Txn) operation;
+                var executed = (succeeded ? nested.success() : nested.failure()).iterator();
+                results.forEach(it -> row(table, executed.next(), it));
+            }
+            case CountedPage page ->
+                    page.entries().forEach(it -> entry(table, "range", "found", it, false));
             case Got got -> {
                 if (got.entry().isPresent()) {
                     entry(table, "get", "found", got.entry().get(), false);
@@ -66,7 +84,7 @@ final class TxnAnswer {
         return switch (operation) {
             case Mutation<?> mutation -> mutation.key().toString();
             case Get get -> get.key().toString();
-            case Range _ -> "-";
+            case Range _, CountedRange _, DeleteRange _, Txn _ -> "-";
         };
     }
 }

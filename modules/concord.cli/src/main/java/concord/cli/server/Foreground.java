@@ -52,7 +52,7 @@ public final class Foreground {
     /// @param file the configuration file, for the banner
     /// @return the exit code of a failure
     public int run(Settings settings, Optional<Path> file) {
-        Server server = new Server(Concord::open, linkedEndpoints());
+        Server server = new Server(Concord::open, EndpointProvider.linked());
         ShutdownHook hook = ShutdownHook.stopping(server, terminal);
         String reason;
         int code = ExitCode.FAILED;
@@ -93,12 +93,6 @@ public final class Foreground {
         } catch (IOException e) {
             // Opening the member reports unreadable files.
         }
-    }
-
-    private static List<EndpointProvider> linkedEndpoints() {
-        return ServiceLoader.load(EndpointProvider.class).stream()
-                .map(ServiceLoader.Provider::get)
-                .toList();
     }
 
     private void banner(Settings settings, Optional<Path> file, List<String> addresses) {

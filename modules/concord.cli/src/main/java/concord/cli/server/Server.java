@@ -47,6 +47,9 @@ public final class Server {
         parts.push(new Part("closing the store", concord));
         List<String> addresses = new ArrayList<>();
         for (EndpointProvider provider : endpoints) {
+            if (!provider.isEnabled(settings)) {
+                continue;
+            }
             EndpointProvider.Endpoint endpoint = provider.start(settings, concord);
             parts.push(new Part("answering on " + endpoint.address(), endpoint));
             addresses.add(endpoint.address());

@@ -32,6 +32,8 @@ final class Bytes {
     private static final byte NUMBERED = 2;
     private static final byte VALUED = 3;
     private static final byte WHERE = 4;
+    private static final byte BYTEWISE = 5;
+    private static final byte UP_TO = 6;
 
     private Bytes() {}
 
@@ -139,6 +141,16 @@ final class Bytes {
                 write(sink, comparison);
                 write(sink, operand);
             }
+            case Condition.Bytewise(var comparison, Value operand) -> {
+                sink.putByte(BYTEWISE);
+                write(sink, comparison);
+                write(sink, operand);
+            }
+            case Condition.UpTo(var end, Condition each) -> {
+                sink.putByte(UP_TO);
+                write(sink, end, (to, key) -> write(to, key));
+                write(sink, each);
+            }
             case Condition.Where(Predicate predicate) -> {
                 sink.putByte(WHERE);
                 write(sink, predicate.toJson());
@@ -157,6 +169,11 @@ final class Bytes {
                             source.getLong());
             case VALUED ->
                     new Condition.Valued(readConstant(source, Comparison.class), readValue(source));
+            case BYTEWISE ->
+                    new Condition.Bytewise(
+                            readConstant(source, Comparison.class), readValue(source));
+            case UP_TO ->
+                    new Condition.UpTo(readOptional(source, Bytes::readKey), readCondition(source));
             case WHERE -> new Condition.Where(readPredicate(source));
             default -> throw new ConcordException.Damaged("unknown condition " + tag);
         };

@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Index;
 import concord.core.Put;
 import concord.core.Query;
+import concord.core.request.Attribute;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
@@ -17,13 +18,14 @@ import java.util.function.Function;
 /// | 2 | lifetimes, conditions, touch, transactions, leases, ticks, queries, indexes |
 /// | 3 | tokens and roles |
 /// | 4 | the restore of a backup |
+/// | 5 | range deletes and compares, nested transactions, amends, chosen lease ids, attributes |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
 public final class Codec {
 
     /// The newest format that is read, and written where all members read it.
-    public static final int FORMAT = 4;
+    public static final int FORMAT = 5;
 
     /// The oldest format that is read.
     public static final int OLDEST_FORMAT = 1;
@@ -36,25 +38,10 @@ public final class Codec {
     private static final byte DELETE_WHERE = 9;
     private static final byte CREATE_INDEX = 10;
     private static final byte DROP_INDEX = 11;
+    private static final byte GRANT_CHOSEN = 21;
+    private static final byte SET_ATTRIBUTE = 22;
 
     private Codec() {}
-
-    static int format(Command command) {
-        return switch (command) {
-            case Command.Write _,
-                    Command.Transact _,
-                    Command.Tick _,
-                    Command.DeleteWhere _,
-                    Command.CreateIndex _,
-                    Command.DropIndex _,
-                    Command.Grant _,
-                    Command.KeepAlive _,
-                    Command.Revoke _ ->
-                    2;
-            case AccessCommand _ -> 3;
-            case RestoreCommand _ -> 4;
-        };
-    }
 
     /// How many bytes [#write(ByteBuffer, Command)] writes.
     public static int length(Command command) {
@@ -79,7 +66,7 @@ public final class Codec {
             case Command.Write(var mutation) -> Operations.write(sink, mutation);
             case Command.Transact(var txn) -> {
                 sink.putByte(TRANSACT);
-                Operations.write(sink, txn);
+                Operations.writeTxn(sink, txn);
             }
             case Command.Tick(long compactTo) -> {
                 sink.putByte(TICK);
@@ -102,6 +89,18 @@ public final class Codec {
             case Command.Grant(long ttlMillis) -> {
                 sink.putByte(GRANT);
                 sink.putLong(ttlMillis);
+            }
+            case Command.GrantChosen(long lease, long ttlMillis) -> {
+                sink.putByte(GRANT_CHOSEN);
+                sink.putLong(lease);
+                sink.putLong(ttlMillis);
+            }
+            case Command.SetAttribute(String name, Attribute next) -> {
+                sink.putByte(SET_ATTRIBUTE);
+                Bytes.write(sink, name);
+                sink.putLong(next.version());
+                Bytes.write(sink, next.value());
+                Bytes.write(sink, next.requiresLogin());
             }
             case Command.KeepAlive(long lease) -> {
                 sink.putByte(KEEP_ALIVE);
@@ -135,6 +134,9 @@ public final class Codec {
                                                     Bytes.readFlag(source)));
                             case DROP_INDEX -> new Command.DropIndex(Bytes.readText(source));
                             case GRANT -> new Command.Grant(readTtl(source));
+                            case GRANT_CHOSEN ->
+                                    new Command.GrantChosen(source.getLong(), readTtl(source));
+                            case SET_ATTRIBUTE -> readSetAttribute(source);
                             case KEEP_ALIVE -> new Command.KeepAlive(source.getLong());
                             case REVOKE -> new Command.Revoke(source.getLong());
                             case AccessCodec.CREATE_TOKEN -> AccessCodec.readCreateToken(source);
@@ -160,6 +162,12 @@ public final class Codec {
             throw new ConcordException.Damaged("a query in another form than is written");
         }
         return query;
+    }
+
+    private static Command readSetAttribute(ByteBuffer source) {
+        return new Command.SetAttribute(
+                Bytes.readText(source),
+                new Attribute(source.getLong(), Bytes.readValue(source), Bytes.readFlag(source)));
     }
 
     private static long readTtl(ByteBuffer source) {

@@ -8,6 +8,7 @@ import concord.core.Operation;
 import concord.core.Query;
 import concord.core.Touch;
 import concord.core.Txn;
+import concord.core.request.Attribute;
 import java.util.stream.Stream;
 
 /// A change of the store. Switches over commands have no `default`, so the compiler lists the
@@ -20,6 +21,8 @@ public sealed interface Command
                 Command.CreateIndex,
                 Command.DropIndex,
                 Command.Grant,
+                Command.GrantChosen,
+                Command.SetAttribute,
                 Command.KeepAlive,
                 Command.Revoke,
                 AccessCommand,
@@ -29,10 +32,10 @@ public sealed interface Command
     default boolean addsData() {
         return switch (this) {
             case Write(var mutation) -> addsData(mutation);
-            case CreateIndex _, Grant _ -> true;
-            case Transact(Txn txn) ->
-                    txn.success().stream().anyMatch(it -> addsData(it))
-                            || txn.failure().stream().anyMatch(it -> addsData(it));
+            case CreateIndex _, Grant _, GrantChosen _ -> true;
+            case Transact(Txn txn) -> addsData(txn);
+            // A full store must still record a compaction or the removal of a user.
+            case SetAttribute _ -> false;
             case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _ -> false;
             // Without the root token no client could log in to free space.
             case AccessCommand.CreateToken token -> !token.first();
@@ -44,6 +47,10 @@ public sealed interface Command
     }
 
     private static boolean addsData(Operation operation) {
+        if (operation instanceof Txn txn) {
+            return txn.success().stream().anyMatch(it -> addsData(it))
+                    || txn.failure().stream().anyMatch(it -> addsData(it));
+        }
         return operation instanceof Mutation<?>
                 && !(operation instanceof Delete || operation instanceof Touch);
     }
@@ -58,23 +65,31 @@ public sealed interface Command
         }
         return (this instanceof Write(var mutation) && isFlat(mutation))
                 || this instanceof Grant
+                || this instanceof GrantChosen
                 || this instanceof KeepAlive;
     }
 
     private static boolean isFlat(Operation operation) {
-        return !(operation instanceof Mutation<?> mutation) || isFlat(mutation.condition());
+        return operation instanceof Mutation<?> mutation
+                ? isFlat(mutation.condition())
+                : !(operation instanceof Txn);
     }
 
     private static boolean isFlat(Condition condition) {
         return switch (condition) {
-            case Condition.Always _, Condition.Exists _, Condition.Numbered _ -> true;
+            case Condition.Always _,
+                    Condition.Exists _,
+                    Condition.Numbered _,
+                    Condition.Bytewise _ ->
+                    true;
+            case Condition.UpTo(_, Condition each) -> isFlat(each);
             case Condition.Valued _, Condition.Where _ -> false;
         };
     }
 
     /// The oldest format that can hold it. A member that reads only older ones cannot apply it.
     default int format() {
-        return Codec.format(this);
+        return Formats.of(this);
     }
 
     /// Writes one key.
@@ -101,6 +116,12 @@ public sealed interface Command
     ///
     /// @param ttlMillis how long it lives
     record Grant(long ttlMillis) implements Command {}
+
+    /// Grants a lease with a chosen id.
+    record GrantChosen(long lease, long ttlMillis) implements Command {}
+
+    /// Sets an attribute if `next` follows its current version.
+    record SetAttribute(String name, Attribute next) implements Command {}
 
     /// Renews a lease for its full time to live.
     record KeepAlive(long lease) implements Command {}

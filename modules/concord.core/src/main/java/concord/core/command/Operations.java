@@ -1,9 +1,12 @@
 package concord.core.command;
 
+import concord.core.Amend;
 import concord.core.Compression;
 import concord.core.ConcordException;
 import concord.core.Condition;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Key;
 import concord.core.Lifetime;
@@ -28,6 +31,10 @@ final class Operations {
     private static final byte TOUCH = 3;
     private static final byte GET = 4;
     private static final byte RANGE = 5;
+    private static final byte COUNTED_RANGE = 6;
+    private static final byte DELETE_RANGE = 7;
+    private static final byte NESTED = 8;
+    private static final byte AMEND = 20;
 
     private static final int PREVIOUS = 1;
     private static final int TTL = 2;
@@ -53,7 +60,25 @@ final class Operations {
                 sink.putByte(GET);
                 Bytes.write(sink, key);
             }
-            case Range range -> write(sink, range);
+            case Amend amend -> write(sink, amend);
+            case Range range -> {
+                sink.putByte(RANGE);
+                write(sink, range);
+            }
+            case CountedRange(Range range) -> {
+                sink.putByte(COUNTED_RANGE);
+                write(sink, range);
+                sink.putLong(range.revision().orElse(-1));
+            }
+            case DeleteRange(Range range, boolean returnsPrevious) -> {
+                sink.putByte(DELETE_RANGE);
+                write(sink, range);
+                Bytes.write(sink, returnsPrevious);
+            }
+            case Txn nested -> {
+                sink.putByte(NESTED);
+                writeTxn(sink, nested);
+            }
         }
     }
 
@@ -62,6 +87,13 @@ final class Operations {
         return switch (tag) {
             case GET -> new Get(Bytes.readKey(source));
             case RANGE -> readRange(source);
+            case COUNTED_RANGE -> {
+                Range range = readRange(source);
+                long revision = source.getLong();
+                yield new CountedRange(revision == -1 ? range : range.at(revision));
+            }
+            case DELETE_RANGE -> new DeleteRange(readRange(source), Bytes.readFlag(source));
+            case NESTED -> readTxn(source);
             default -> readMutation(tag, source);
         };
     }
@@ -70,6 +102,7 @@ final class Operations {
     static Mutation<?> readMutation(byte tag, ByteBuffer source) {
         return switch (tag) {
             case PUT -> readPut(source);
+            case AMEND -> readAmend(source);
             case DELETE -> readDelete(source);
             case TOUCH -> readTouch(source);
             default -> throw new ConcordException.Damaged("unknown command " + tag);
@@ -88,7 +121,26 @@ final class Operations {
         sink.putByte(PUT);
         boolean conditional = !(put.condition() instanceof Condition.Always);
         int flags = (put.returnsPrevious() ? PREVIOUS : 0) | (conditional ? CONDITION : 0);
-        switch (put.lifetime()) {
+        write(sink, flags, put.lifetime());
+        if (conditional) {
+            Bytes.write(sink, put.condition());
+        }
+        Bytes.write(sink, put.key());
+        Bytes.write(sink, put.value());
+    }
+
+    private static Put readPut(ByteBuffer source) {
+        int flags = flags(source, PREVIOUS | TTL | LEASE | CONDITION);
+        Lifetime lifetime = readLifetime(source, flags);
+        Condition condition = condition(source, flags);
+        Key key = Bytes.readKey(source);
+        Value value = Bytes.readValue(source);
+        return new Put(key, value, lifetime, condition, Compression.AUTO, (flags & PREVIOUS) != 0);
+    }
+
+    /// Writes flags together with that of a lifetime, then the lifetime.
+    private static void write(Sink sink, int flags, Lifetime lifetime) {
+        switch (lifetime) {
             case Lifetime.Unlimited _ -> sink.putByte(flags);
             case Lifetime.Ttl(Duration ttl) -> {
                 sink.putByte(flags | TTL);
@@ -99,26 +151,31 @@ final class Operations {
                 sink.putLong(id);
             }
         }
-        if (conditional) {
-            Bytes.write(sink, put.condition());
-        }
-        Bytes.write(sink, put.key());
-        Bytes.write(sink, put.value());
     }
 
-    private static Put readPut(ByteBuffer source) {
-        int flags = flags(source, PREVIOUS | TTL | LEASE | CONDITION);
-        Lifetime lifetime =
-                switch (flags & (TTL | LEASE)) {
-                    case 0 -> Lifetime.UNLIMITED;
-                    case TTL -> Lifetime.ttl(Duration.ofMillis(source.getLong()));
-                    case LEASE -> Lifetime.lease(source.getLong());
-                    default -> throw new ConcordException.Damaged("both a ttl and a lease");
-                };
-        Condition condition = condition(source, flags);
-        Key key = Bytes.readKey(source);
-        Value value = Bytes.readValue(source);
-        return new Put(key, value, lifetime, condition, Compression.AUTO, (flags & PREVIOUS) != 0);
+    private static Lifetime readLifetime(ByteBuffer source, int flags) {
+        return switch (flags & (TTL | LEASE)) {
+            case 0 -> Lifetime.UNLIMITED;
+            case TTL -> Lifetime.ttl(Duration.ofMillis(source.getLong()));
+            case LEASE -> new Lifetime.Leased(source.getLong());
+            default -> throw new ConcordException.Damaged("both a ttl and a lease");
+        };
+    }
+
+    private static void write(Sink sink, Amend amend) {
+        sink.putByte(AMEND);
+        Bytes.write(sink, amend.key());
+        Bytes.write(sink, amend.value(), (to, value) -> Bytes.write(to, value));
+        Bytes.write(sink, amend.lifetime(), (to, lifetime) -> write(to, 0, lifetime));
+        Bytes.write(sink, amend.returnsPrevious());
+    }
+
+    private static Amend readAmend(ByteBuffer source) {
+        return new Amend(
+                Bytes.readKey(source),
+                Bytes.readOptional(source, Bytes::readValue),
+                Bytes.readOptional(source, it -> readLifetime(it, flags(it, TTL | LEASE))),
+                Bytes.readFlag(source));
     }
 
     private static void write(Sink sink, Delete delete) {
@@ -153,7 +210,7 @@ final class Operations {
     }
 
     private static void write(Sink sink, Range range) {
-        sink.putByte(RANGE);
+
         sink.putByte(
                 (range.from().isPresent() ? FROM : 0)
                         | (range.to().isPresent() ? TO : 0)
@@ -193,7 +250,7 @@ final class Operations {
         return flags;
     }
 
-    static void write(Sink sink, Txn txn) {
+    static void writeTxn(Sink sink, Txn txn) {
         Bytes.write(
                 sink,
                 txn.compares(),

@@ -32,13 +32,27 @@ public sealed interface Reply {
     /// To an [AccessCommand.CreateToken].
     record Tokened(Token token) implements Reply {}
 
+    /// To a transaction that reads a compacted revision. It changed nothing.
+    record TooOld(long asked, long oldest) implements Failure {
+        @Override
+        public ConcordException exception() {
+            return new ConcordException.Compacted(asked, oldest);
+        }
+    }
+
+    /// A reply that the caller receives as an exception.
+    sealed interface Failure extends Reply {
+        /// The exception for the caller.
+        ConcordException exception();
+    }
+
     /// To a command that could not be executed and changed nothing.
     ///
     /// @param reason why
     /// @param message for the caller
-    record Refused(Reason reason, String message) implements Reply {
+    record Refused(Reason reason, String message) implements Failure {
 
-        /// The exception for the caller.
+        @Override
         public ConcordException exception() {
             return switch (reason) {
                 case NOT_FOUND -> new ConcordException.NotFound(message);

@@ -1,7 +1,9 @@
 package concord.core.command;
 
 import concord.core.ConcordException;
+import concord.core.CountedPage;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Got;
 import concord.core.Lease;
 import concord.core.Lifetime;
@@ -30,17 +32,20 @@ final class Results {
     private static final byte REFUSED = 9;
     private static final byte COUNTED = 10;
     private static final byte TOKENED = 11;
+    private static final byte COUNTED_PAGE = 12;
+    private static final byte DELETED_RANGE = 13;
+    private static final byte TOO_OLD = 14;
 
     private Results() {}
 
     static void write(Sink sink, Reply reply) {
         switch (reply) {
             case Reply.ToWrite(var effect) -> write(sink, effect);
-            case Reply.ToTransact(TxnResult result) -> {
-                sink.putByte(TRANSACTED);
-                Bytes.write(sink, result.succeeded());
-                sink.putLong(result.revision());
-                Bytes.write(sink, result.results(), (to, it) -> write(to, it));
+            case Reply.ToTransact(TxnResult result) -> write(sink, result);
+            case Reply.TooOld(long asked, long oldest) -> {
+                sink.putByte(TOO_OLD);
+                sink.putLong(asked);
+                sink.putLong(oldest);
             }
             case Reply.Done(long revision) -> {
                 sink.putByte(DONE);
@@ -71,12 +76,8 @@ final class Results {
 
     static Reply readReply(byte tag, ByteBuffer source) {
         return switch (tag) {
-            case TRANSACTED ->
-                    new Reply.ToTransact(
-                            new TxnResult(
-                                    Bytes.readFlag(source),
-                                    source.getLong(),
-                                    Bytes.readList(source, Results::read)));
+            case TRANSACTED -> new Reply.ToTransact(readTxnResult(source));
+            case TOO_OLD -> new Reply.TooOld(source.getLong(), source.getLong());
             case DONE -> new Reply.Done(source.getLong());
             case COUNTED -> new Reply.Counted(source.getLong(), source.getLong());
             case LEASED ->
@@ -114,6 +115,24 @@ final class Results {
                 Bytes.write(sink, outcome);
                 sink.putLong(revision);
             }
+            case TxnResult(boolean succeeded, long revision, var results) -> {
+                sink.putByte(TRANSACTED);
+                Bytes.write(sink, succeeded);
+                sink.putLong(revision);
+                Bytes.write(sink, results, (to, it) -> write(to, it));
+            }
+            case CountedPage(var entries, long count, long revision) -> {
+                sink.putByte(COUNTED_PAGE);
+                Bytes.write(sink, entries, (to, entry) -> Bytes.write(to, entry));
+                sink.putLong(count);
+                sink.putLong(revision);
+            }
+            case DeletedRange(long count, long revision, var previous) -> {
+                sink.putByte(DELETED_RANGE);
+                sink.putLong(count);
+                sink.putLong(revision);
+                Bytes.write(sink, previous, (to, entry) -> Bytes.write(to, entry));
+            }
             case Got(var entry) -> {
                 sink.putByte(GOT);
                 Bytes.write(sink, entry, (to, it) -> Bytes.write(to, it));
@@ -130,6 +149,17 @@ final class Results {
     private static Result read(ByteBuffer source) {
         byte tag = source.get();
         return switch (tag) {
+            case TRANSACTED -> readTxnResult(source);
+            case COUNTED_PAGE ->
+                    new CountedPage(
+                            Bytes.readList(source, Bytes::readEntry),
+                            source.getLong(),
+                            source.getLong());
+            case DELETED_RANGE ->
+                    new DeletedRange(
+                            source.getLong(),
+                            source.getLong(),
+                            Bytes.readList(source, Bytes::readEntry));
             case GOT -> new Got(Bytes.readOptional(source, Bytes::readEntry));
             case PAGE ->
                     new Page(
@@ -138,6 +168,11 @@ final class Results {
                             source.getLong());
             default -> readEffect(tag, source);
         };
+    }
+
+    private static TxnResult readTxnResult(ByteBuffer source) {
+        return new TxnResult(
+                Bytes.readFlag(source), source.getLong(), Bytes.readList(source, Results::read));
     }
 
     private static Mutation.Effect readEffect(byte tag, ByteBuffer source) {

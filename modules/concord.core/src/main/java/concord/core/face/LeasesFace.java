@@ -19,6 +19,11 @@ record LeasesFace(Handler handler, Context context) implements Leases {
     }
 
     @Override
+    public Lease grant(long id, Duration ttl) {
+        return handler.handle(new LeaseRequest.GrantChosen(id, ttl), context);
+    }
+
+    @Override
     public Lease keepAlive(long id) {
         return handler.handle(new LeaseRequest.KeepAlive(id), context);
     }

@@ -4,14 +4,16 @@ import static concord.core.auth.Permission.DELETE;
 import static concord.core.auth.Permission.READ;
 import static concord.core.auth.Permission.WRITE;
 
+import concord.core.Amend;
 import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Consistency;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Key;
-import concord.core.Lifetime;
 import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Put;
@@ -19,6 +21,7 @@ import concord.core.Range;
 import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.auth.Permission;
+import concord.core.command.Writes;
 import concord.core.request.AccessRequest;
 import concord.core.request.AuditRequest;
 import concord.core.request.BackupRequest;
@@ -29,6 +32,7 @@ import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
 import concord.core.request.MemberRequest;
+import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
 import concord.core.value.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +95,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             // A lease needs the permission on all of its keys: DELETE to revoke it, WRITE to renew
             // it, READ to list them. A lease without keys has no owner and needs the permission on
             // any key.
-            case LeaseRequest.Grant _ -> caller.requireSomewhere(WRITE);
+            case LeaseRequest.Grant _, LeaseRequest.GrantChosen _ -> caller.requireSomewhere(WRITE);
             case LeaseRequest.KeepAlive(long id) -> check(WRITE, id, context);
             case LeaseRequest.Revoke(long id) -> check(DELETE, id, context);
             case LeaseRequest.Get _, LeaseRequest.ListAll _ -> caller.requireValid();
@@ -124,6 +128,11 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             case BackupRequest<?> _ -> caller.requireAdmin("managing backups");
             // The trail reveals the activity of all callers.
             case AuditRequest<?> _ -> caller.requireAdmin("the audit trail");
+
+            case ProtocolRequest.Inspect(Txn txn) -> check(txn, context);
+            case ProtocolRequest.GetRevisions _ -> caller.requireValid();
+            case ProtocolRequest.GetAttribute _, ProtocolRequest.SetAttribute _ ->
+                    caller.requireAdmin("managing users and protocol state");
         }
     }
 
@@ -201,9 +210,9 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     }
 
     private void check(List<? extends Operation> operations, Context context) {
-        operations.forEach(this::checkKeys);
+        operations.forEach(it -> checkKeys(it, context));
         operations.stream()
-                .mapToLong(Authorizer::lease)
+                .mapToLong(Writes::lease)
                 .filter(id -> id != NO_LEASE)
                 .distinct()
                 // A key attached to another caller's lease would prevent that caller from renewing
@@ -211,20 +220,23 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
                 .forEach(id -> checkKeysOf(WRITE, id, context));
     }
 
-    private void checkKeys(Operation operation) {
+    private void checkKeys(Operation operation, Context context) {
         switch (operation) {
             case Put put -> checkKey(WRITE, put);
+            case Amend amend -> checkKey(WRITE, amend);
             case Delete delete -> checkKey(DELETE, delete);
             case Touch touch -> checkKey(WRITE, touch);
             case Get get -> caller.require(READ, get.key());
             case Range range -> caller.require(READ, range);
+            case CountedRange(Range range) -> caller.require(READ, range);
+            case DeleteRange(Range range, boolean returnsPrevious) -> {
+                caller.require(DELETE, range);
+                if (returnsPrevious) {
+                    caller.require(READ, range);
+                }
+            }
+            case Txn nested -> check(nested, context);
         }
-    }
-
-    private static long lease(Operation operation) {
-        return operation instanceof Put put && put.lifetime() instanceof Lifetime.Leased(long id)
-                ? id
-                : NO_LEASE;
     }
 
     private void checkKey(Permission permission, Mutation<?> mutation) {
@@ -237,7 +249,12 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     /// Both branches count: which one is taken depends on what is there.
     private void check(Txn txn, Context context) {
         caller.requireValid();
-        txn.compares().forEach(compare -> caller.require(READ, compare.key()));
+        for (Txn.Compare compare : txn.compares()) {
+            caller.require(READ, compare.key());
+            if (compare.condition() instanceof Condition.UpTo) {
+                caller.require(READ, compare.range());
+            }
+        }
         check(txn.success(), context);
         check(txn.failure(), context);
     }

@@ -5,30 +5,24 @@ import concord.core.Key;
 import concord.core.Range;
 import concord.core.auth.Permission;
 import concord.core.auth.Token;
-import concord.core.machine.AccessTable;
-import concord.core.machine.AccessTable.Known;
-import concord.core.value.TokenHash;
-import org.jspecify.annotations.Nullable;
+import concord.core.spi.Principal;
+import java.util.function.Supplier;
 
-/// An authenticated caller and its permissions. The token is looked up again whenever tokens or
-/// roles change.
+/// An authenticated caller and its permissions.
 ///
 /// A range is allowed if one grant covers all of it. The result then reveals nothing about other
 /// keys, not even their absence.
 public final class Caller {
 
     private final Gate gate;
-    private final TokenHash hash;
-    private volatile @Nullable Resolved resolved;
+    private final Supplier<Principal> principal;
 
-    /// The token's grants, and the table in which they were looked up.
-    private record Resolved(AccessTable table, Known known) {}
-
-    /// @param gate knows which tokens are valid
-    /// @param hash of the token's secret
-    Caller(Gate gate, TokenHash hash) {
+    /// @param gate rechecks the caller's watches
+    /// @param principal supplies the current permissions, or throws if the caller is no longer
+    ///   valid
+    public Caller(Gate gate, Supplier<Principal> principal) {
         this.gate = gate;
-        this.hash = hash;
+        this.principal = principal;
     }
 
     Gate gate() {
@@ -47,31 +41,20 @@ public final class Caller {
 
     /// @throws ConcordException.Unauthorized when the token is not valid
     void requireValid() {
-        var _ = known();
+        var _ = principal.get();
     }
 
     /// The token.
     ///
     /// @throws ConcordException.Unauthorized when it is not valid
     public Token token() {
-        return known().token();
-    }
-
-    private Known known() {
-        AccessTable table = gate.table();
-        Resolved last = resolved;
-        if (last == null || last.table() != table) {
-            last = new Resolved(table, gate.known(table, hash));
-            resolved = last;
-        }
-        gate.requireAlive(last.known());
-        return last.known();
+        return principal.get().token();
     }
 
     /// @throws ConcordException.Forbidden when it may not do this with the key
     void require(Permission permission, Key key) {
-        Known known = known();
-        if (known.grants().stream().noneMatch(grant -> grant.allows(permission, key))) {
+        Principal known = principal.get();
+        if (!known.may(permission, key)) {
             throw forbidden(known, permission, "key '" + key + "'");
         }
     }
@@ -79,16 +62,16 @@ public final class Caller {
     /// @throws ConcordException.Forbidden when it may not do this with every key that a range can
     ///   have
     void require(Permission permission, Range range) {
-        Known known = known();
-        if (known.grants().stream().noneMatch(grant -> grant.allows(permission, range))) {
+        Principal known = principal.get();
+        if (!known.may(permission, range)) {
             throw forbidden(known, permission, text(range));
         }
     }
 
     /// @throws ConcordException.Forbidden when it may not do this with any key at all
     void requireSomewhere(Permission permission) {
-        Known known = known();
-        if (known.grants().stream().noneMatch(grant -> grant.allows(permission))) {
+        Principal known = principal.get();
+        if (!known.maySomewhere(permission)) {
             throw forbidden(known, permission, "any key");
         }
     }
@@ -96,7 +79,7 @@ public final class Caller {
     /// @param what needs it, for the message
     /// @throws ConcordException.Forbidden when it may not do this with all keys
     void requireEverywhere(Permission permission, String what) {
-        Known known = known();
+        Principal known = principal.get();
         if (!known.mayEverywhere(permission)) {
             throw forbidden(known, permission, "all keys, which " + what + " needs");
         }
@@ -109,11 +92,11 @@ public final class Caller {
     }
 
     boolean mayEverywhere(Permission permission) {
-        return known().mayEverywhere(permission);
+        return principal.get().mayEverywhere(permission);
     }
 
     private static ConcordException.Forbidden forbidden(
-            Known known, Permission permission, String what) {
+            Principal known, Permission permission, String what) {
         Token token = known.token();
         return new ConcordException.Forbidden(
                 "token '"

@@ -3,7 +3,9 @@ package concord.core.guard;
 import concord.core.ConcordException;
 import concord.core.machine.AccessTable;
 import concord.core.machine.AccessTable.Known;
+import concord.core.machine.AttributeTable;
 import concord.core.machine.StoreMachine;
+import concord.core.spi.Principal;
 import concord.core.value.TokenHash;
 import java.time.Instant;
 import java.util.Set;
@@ -24,34 +26,47 @@ public final class Gate {
     /// The table that watchers were last checked against. Apply thread only.
     private AccessTable told;
 
+    private AttributeTable toldAttributes;
+
     /// @param clock log time
     public Gate(StoreMachine machine, Supplier<Instant> clock) {
         this.machine = machine;
         this.clock = clock;
         this.told = machine.access();
+        this.toldAttributes = machine.attributes();
         machine.onApplied(this::applied);
     }
 
-    /// Returns the current tokens and roles.
-    AccessTable table() {
-        return machine.access();
+    /// Returns the owner of a secret, without checking that it is valid.
+    Caller caller(String secret) {
+        return new Caller(this, new TokenLookup(TokenHash.of(secret)));
     }
 
-    /// Looks up a token and its grants.
-    ///
-    /// @throws ConcordException.Unauthorized if the token is unknown
-    Known known(AccessTable table, TokenHash hash) {
-        @Nullable Known known = table.token(hash);
-        if (known == null) {
-            throw invalid();
+    /// A token's grants, and the table in which they were looked up.
+    private record Resolved(AccessTable table, @Nullable Known known) {}
+
+    /// Looks up a token once, and again whenever tokens or roles change.
+    private final class TokenLookup implements Supplier<Principal> {
+        private final TokenHash hash;
+        private volatile @Nullable Resolved resolved;
+
+        TokenLookup(TokenHash hash) {
+            this.hash = hash;
         }
-        return known;
-    }
 
-    /// @throws ConcordException.Unauthorized if a token has expired
-    void requireAlive(Known known) {
-        if (!known.isAliveAt(clock.get())) {
-            throw invalid();
+        @Override
+        public Principal get() {
+            AccessTable table = machine.access();
+            Resolved last = resolved;
+            if (last == null || last.table() != table) {
+                last = new Resolved(table, table.token(hash));
+                resolved = last;
+            }
+            Known known = last.known();
+            if (known == null || !known.isAliveAt(clock.get())) {
+                throw invalid();
+            }
+            return known;
         }
     }
 
@@ -71,7 +86,9 @@ public final class Gate {
 
     private void applied() {
         AccessTable now = machine.access();
-        if (now != told) {
+        AttributeTable attributes = machine.attributes(); // they hold the users of other protocols
+        if (now != told || attributes != toldAttributes) {
+            toldAttributes = attributes;
             told = now;
             if (!watchers.isEmpty()) {
                 Thread.ofVirtual()

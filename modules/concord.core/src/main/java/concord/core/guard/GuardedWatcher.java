@@ -5,13 +5,14 @@ import concord.core.ConcordException;
 import concord.core.Range;
 import concord.core.Watcher;
 import concord.core.auth.Permission;
+import concord.core.request.SignallingWatcher;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A watcher that ends when its caller loses read permission.
-final class GuardedWatcher implements Watcher {
+final class GuardedWatcher implements SignallingWatcher {
 
     private final Caller caller;
     private final Range range;
@@ -58,6 +59,11 @@ final class GuardedWatcher implements Watcher {
     @Override
     public long passed() {
         return watcher.passed();
+    }
+
+    @Override
+    public void onReady(Runnable listener) {
+        ((SignallingWatcher) watcher).onReady(listener);
     }
 
     private <T> T checked(Supplier<T> read) {

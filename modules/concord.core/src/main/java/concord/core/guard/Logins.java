@@ -6,11 +6,12 @@ import concord.core.auth.Token;
 import concord.core.request.Context;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
+import concord.core.spi.Principal;
 import concord.core.store.Calls;
-import concord.core.value.TokenHash;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Authenticates callers and reports failures.
 ///
@@ -34,7 +35,7 @@ public record Logins(
     ///
     /// @throws ConcordException.Unauthorized if the token is invalid
     public Caller as(String secret) {
-        return valid(new Caller(gate, TokenHash.of(secret)));
+        return valid(gate.caller(secret));
     }
 
     private Caller valid(Caller caller) {
@@ -51,7 +52,15 @@ public record Logins(
     /// @throws ConcordException.Unauthorized if the token is missing or invalid
     /// @throws ConcordException.Overloaded if the address has failed too often
     public Caller admit(Optional<String> secret, SocketAddress remote) {
-        Optional<Caller> caller = secret.map(it -> new Caller(gate, TokenHash.of(it)));
+        return admitCaller(secret.map(gate::caller), remote);
+    }
+
+    /// Like [#admit(Optional, SocketAddress)], for a caller that a protocol module identifies.
+    public Caller admit(Supplier<Principal> principal, SocketAddress remote) {
+        return admitCaller(Optional.of(new Caller(gate, principal)), remote);
+    }
+
+    private Caller admitCaller(Optional<Caller> caller, SocketAddress remote) {
         if (caller.isPresent() && caller.get().isValid()) {
             return caller.get();
         }
@@ -79,8 +88,8 @@ public record Logins(
 
     private static ConcordException.Unauthorized missing() {
         return new ConcordException.Unauthorized(
-                "there is no token, and this server requires one (auth.enabled is on): send it as"
-                        + " 'Authorization: Bearer ccd_…'");
+                "there is no token, and this server requires one (auth.enabled or etcd's"
+                        + " authentication is on): send it as 'Authorization: Bearer ccd_…'");
     }
 
     private static String host(SocketAddress remote) {

@@ -1,10 +1,13 @@
 package concord.core.machine;
 
 import concord.core.ConcordException;
+import concord.core.Key;
+import concord.core.Range;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
 import concord.core.auth.Token;
+import concord.core.spi.Principal;
 import concord.core.value.TokenHash;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,14 +30,29 @@ public final class AccessTable {
     /// @param token its metadata
     /// @param hash the hash of its secret
     /// @param grants the grants of all its roles
-    public record Known(Token token, TokenHash hash, List<Grant> grants) {
+    public record Known(Token token, TokenHash hash, List<Grant> grants) implements Principal {
 
         /// Returns whether the token is unexpired at a log time.
         public boolean isAliveAt(Instant time) {
             return token.expiresAt().map(time::isBefore).orElse(true);
         }
 
-        /// Returns whether the token has a permission on all keys.
+        @Override
+        public boolean may(Permission permission, Range range) {
+            return grants.stream().anyMatch(grant -> grant.allows(permission, range));
+        }
+
+        @Override
+        public boolean may(Permission permission, Key key) {
+            return grants.stream().anyMatch(grant -> grant.allows(permission, key));
+        }
+
+        @Override
+        public boolean maySomewhere(Permission permission) {
+            return grants.stream().anyMatch(grant -> grant.allows(permission));
+        }
+
+        @Override
         public boolean mayEverywhere(Permission permission) {
             return grants.stream().anyMatch(grant -> grant.allowsEverywhere(permission));
         }

@@ -42,7 +42,8 @@ public final class BackupImage implements AutoCloseable {
                         piece(state.indexes),
                         piece(new Sessions()),
                         piece(state.access),
-                        piece(new Staging()));
+                        piece(new Staging()),
+                        piece(state.attributes));
     }
 
     private static Piece piece(SnapshotSection part) {

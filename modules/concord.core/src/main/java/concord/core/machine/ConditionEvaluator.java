@@ -7,6 +7,7 @@ import concord.core.Predicate;
 import concord.core.Value;
 import concord.core.query.Matcher;
 import concord.core.value.StoredValue;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates conditions.
@@ -41,6 +42,13 @@ final class ConditionEvaluator {
                     alive != null
                             && alive.value != null
                             && Matcher.holds(alive.value, comparison, StoredValue.of(operand));
+            case Condition.Bytewise(Comparison comparison, Value operand) ->
+                    alive != null
+                            && alive.value != null
+                            && comparison.holds(
+                                    Arrays.compareUnsigned(
+                                            alive.value.array(), StoredValue.of(operand).array()));
+            case Condition.UpTo(_, Condition each) -> holds(each, alive);
             case Condition.Where(Predicate predicate) ->
                     alive != null
                             && alive.value != null

@@ -222,7 +222,6 @@ final class Content implements SnapshotSection {
         }
         if (lifetime < IMMORTAL
                 || lifetime > MORTAL
-                || lease < 0
                 || (lifetime == MORTAL && expiresAt == Version.NEVER && lease == 0)) {
             throw new ConcordException.Damaged("invalid lifetime");
         }

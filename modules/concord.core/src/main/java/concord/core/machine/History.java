@@ -1,5 +1,6 @@
 package concord.core.machine;
 
+import concord.core.command.Reply;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,24 @@ final class History {
     long timeOf(long revision) {
         RevisionRecord step = at(revision);
         return step == null ? floorTime : step.time;
+    }
+
+    /// Returns the reason that a revision cannot be read, or null if it can. Thread-safe.
+    ///
+    /// @param visible the newest revision that the reader may see
+    Reply.@Nullable Failure unreadable(long revision, long visible) {
+        if (revision > visible) {
+            return new Reply.Refused(
+                    Reply.Reason.INVALID_REQUEST,
+                    "revision is " + revision + "; the newest is " + visible);
+        }
+        return revision < floor ? new Reply.TooOld(revision, floor) : null;
+    }
+
+    void requireReadable(long revision, long visible) {
+        if (unreadable(revision, visible) instanceof Reply.Failure failure) {
+            throw failure.exception();
+        }
     }
 
     /// Raises the floor, at most to the newest revision.

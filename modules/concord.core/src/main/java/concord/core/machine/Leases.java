@@ -3,6 +3,7 @@ package concord.core.machine;
 import concord.core.ConcordException;
 import concord.core.Lease;
 import concord.core.Lifetime;
+import concord.core.command.Reply;
 import concord.core.snapshot.SnapshotSection;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -41,6 +42,10 @@ final class Leases implements SnapshotSection {
     private final ConcurrentSkipListMap<Long, Held> held = new ConcurrentSkipListMap<>();
     private final TreeSet<Held> due =
             new TreeSet<>(Comparator.comparingLong(Held::expiresAt).thenComparingLong(Held::id));
+
+    static Reply.Refused missing(long id) {
+        return new Reply.Refused(Reply.Reason.NOT_FOUND, "there is no lease " + id);
+    }
 
     /// A lease, or null when there is none of this id; on any thread.
     @Nullable Held get(long id) {
@@ -150,7 +155,10 @@ final class Leases implements SnapshotSection {
             long id = in.readLong();
             long ttlMillis = in.readLong();
             long expiresAt = in.readLong();
-            if (id <= before || ttlMillis < 1 || ttlMillis > Lifetime.LONGEST_TTL.toMillis()) {
+            if (id == 0
+                    || (i > 0 && id <= before)
+                    || ttlMillis < 1
+                    || ttlMillis > Lifetime.LONGEST_TTL.toMillis()) {
                 throw new ConcordException.Damaged("invalid lease");
             }
             before = id;

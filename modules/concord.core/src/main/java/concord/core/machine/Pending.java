@@ -91,8 +91,8 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
         Reply answer = reply;
         if (answer == null) {
             fail(new ConcordException.Internal("a command was applied without an answer", null));
-        } else if (answer instanceof Reply.Refused refused) {
-            fail(refused.exception());
+        } else if (answer instanceof Reply.Failure failure) {
+            fail(failure.exception());
         } else {
             complete(view.apply(answer));
             LockSupport.unpark(waiter);

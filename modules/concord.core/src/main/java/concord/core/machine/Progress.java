@@ -23,6 +23,11 @@ final class Progress implements SnapshotSection {
         return position.logTimeMillis();
     }
 
+    /// The log time at which a time to live that starts now ends.
+    long deadline(long ttlMillis) {
+        return time() + ttlMillis;
+    }
+
     long revision() {
         return revision;
     }

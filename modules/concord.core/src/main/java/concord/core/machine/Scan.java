@@ -1,5 +1,6 @@
 package concord.core.machine;
 
+import concord.core.CountedPage;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Page;
@@ -8,6 +9,7 @@ import concord.core.Value;
 import concord.core.value.StoredKey;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +39,11 @@ final class Scan {
         this.time = time;
         this.end = (range.descending() ? range.from() : range.to()).map(Scan::bytes).orElse(null);
         Optional<Key> after = range.after();
-        if (range.descending()) {
+        Optional<Key> only = range.onlyKey();
+        if (only.isPresent()) {
+            Chain chain = entries.get(only.get());
+            chains = chain == null ? Collections.emptyIterator() : List.of(chain).iterator();
+        } else if (range.descending()) {
             Optional<Key> bound = min(range.to(), after);
             if (range.toInclusive() && bound.equals(range.to()) && !bound.equals(after)) {
                 bound = bound.flatMap(Scan::successor);
@@ -190,5 +196,20 @@ final class Scan {
             }
         }
         return new Page(entries, Optional.empty(), shown);
+    }
+
+    /// Reads entries up to the range's limit, if it has one, and counts the rest.
+    ///
+    /// @param hasRoom receives each entry and returns false to stop
+    CountedPage counted(long shown, Predicate<Entry> hasRoom) {
+        int limit = range.limit().orElse(Integer.MAX_VALUE);
+        List<Entry> entries = new ArrayList<>();
+        for (Entry entry = next(); entry != null; entry = next()) {
+            entries.add(entry);
+            if (!hasRoom.test(entry) || entries.size() == limit) {
+                return new CountedPage(entries, entries.size() + count(), shown);
+            }
+        }
+        return new CountedPage(entries, entries.size(), shown);
     }
 }

@@ -23,11 +23,13 @@ final class State {
     Sessions sessions = new Sessions();
     final AccessList access = new AccessList();
     final Staging staging = new Staging();
+    final Attributes attributes = new Attributes();
 
     /// Derived from the entries, so not part of a snapshot.
     final Deadlines deadlines = new Deadlines();
 
     final Writer writer = new Writer(progress, entries, history, leases, deadlines, indexes);
+    final Expiry expiry = new Expiry(this);
     final Interpreter interpreter = new Interpreter(this);
 
     /// The state to continue with: this one, or the result of a restore.
@@ -43,7 +45,8 @@ final class State {
                 indexes,
                 sessions,
                 access,
-                staging);
+                staging,
+                attributes);
     }
 
     /// Rebuilds derived state after the sections are loaded.

@@ -134,13 +134,8 @@ public final class StoreMachine implements Machine {
             Published now = published;
             long newest = now.counts.revision;
             long asked = revision.orElse(newest);
-            if (asked > newest) {
-                throw new ConcordException.InvalidRequest(
-                        "revision is " + asked + "; the newest is " + newest);
-            }
-            long floor = now.state.history.floor();
-            if (revision.isPresent() && asked < floor) {
-                throw new ConcordException.Compacted(asked, floor);
+            if (revision.isPresent()) {
+                now.state.history.requireReadable(asked, newest);
             }
             try {
                 long time = revision.isPresent() ? now.state.history.timeOf(asked) : now.time;
@@ -187,6 +182,11 @@ public final class StoreMachine implements Machine {
     /// The tokens and roles; thread-safe. Each change replaces the table.
     public AccessTable access() {
         return published.state.access.table();
+    }
+
+    /// The attributes; thread-safe. Each change replaces the table.
+    public AttributeTable attributes() {
+        return published.state.attributes.table();
     }
 
     /// The counters; on any thread.
@@ -323,7 +323,7 @@ public final class StoreMachine implements Machine {
         State state = published.state;
         state.format = Math.max(state.format, format);
         state.progress.enter(at);
-        state.interpreter.expire();
+        state.expiry.expire();
         return state;
     }
 

@@ -1,13 +1,21 @@
 package concord.core.machine;
 
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Entry;
 import concord.core.Key;
+import concord.core.Operation;
 import concord.core.Page;
 import concord.core.Plan;
 import concord.core.Query;
 import concord.core.Range;
+import concord.core.Result;
+import concord.core.Txn;
+import concord.core.TxnResult;
 import concord.core.Value;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +50,34 @@ public final class View implements AutoCloseable {
     /// Returns one page of a range.
     public Page page(Range range) {
         return scan(range).page(revision);
+    }
+
+    /// Evaluates a transaction that has only counted ranges, at any level.
+    public TxnResult inspect(Txn txn) {
+        Branch branch = Branch.of(txn, state.entries, revision, time);
+        List<Operation> steps = branch.steps();
+        List<Result> results = new ArrayList<>(steps.size());
+        ResponseBudget room = new ResponseBudget();
+        for (Operation step : steps) {
+            // A single range is bounded by the store itself. Several could multiply it.
+            CountedPage page = counted(((CountedRange) step).range());
+            if (steps.size() > 1 && !page.entries().stream().allMatch(room::take)) {
+                throw ResponseBudget.refusal().exception();
+            }
+            results.add(page);
+        }
+        return branch.result(results.iterator(), revision);
+    }
+
+    private CountedPage counted(Range range) {
+        long asked = range.revision().orElse(revision);
+        if (asked == revision) {
+            return scan(range).counted(revision, _ -> true);
+        }
+        state.history.requireReadable(asked, revision);
+        try (View past = new View(state, asked, state.history.timeOf(asked))) {
+            return past.scan(range).counted(revision, _ -> true);
+        }
     }
 
     /// Returns one page of query results.

@@ -28,6 +28,7 @@ import concord.core.spi.Arrival;
 import concord.core.spi.Engine;
 import concord.core.spi.MemoryBounds;
 import concord.core.spi.Observer;
+import concord.core.spi.Principal;
 import concord.core.spi.StoreMemory;
 import concord.core.spi.Surroundings;
 import concord.core.spi.Vitals;
@@ -40,6 +41,7 @@ import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The running parts of a member, and the chain that each request passes: observed, authorised,
@@ -184,9 +186,18 @@ public final class LocalMember implements AutoCloseable {
     /// @throws ConcordException.Unauthorized when the token is missing or invalid
     /// @throws ConcordException.Overloaded after too many failed attempts, or calls of the token
     public Access admit(Optional<String> token, Arrival arrival) {
-        if (!settings.get(Settings.AUTH_ENABLED)) {
+        if (!settings.get(Settings.AUTH_ENABLED) && !machine.attributes().requiresLogin()) {
             return observers.seeing().isEmpty() ? access : unrestricted(arrival);
         }
+        return admit(arrival, remote -> logins.admit(token, remote));
+    }
+
+    /// The member for a request from outside, restricted to the permissions of a principal.
+    public Access admitAs(Supplier<Principal> principal, Arrival arrival) {
+        return admit(arrival, remote -> logins.admit(principal, remote));
+    }
+
+    private Access admit(Arrival arrival, Function<SocketAddress, Caller> login) {
         SocketAddress remote =
                 arrival.remote()
                         .orElseThrow(() ->
@@ -194,7 +205,7 @@ public final class LocalMember implements AutoCloseable {
                                         "a request from outside has a remote address"));
         Optional<String> known = Optional.empty();
         try {
-            Caller caller = logins.admit(token, remote);
+            Caller caller = login.apply(remote);
             Token valid = caller.token();
             known = Optional.of(valid.id());
             logins.count(valid);

@@ -1,6 +1,7 @@
 package concord.core.observe;
 
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.ErrorCode;
 import concord.core.Lease;
 import concord.core.Mutation;
@@ -27,6 +28,7 @@ final class ObservedOperation {
     private static final Observation[] NO_MORE = {};
 
     private final OperationKind kind;
+    private final boolean isNamed;
     private final long start = System.nanoTime();
     private TraceContext trace;
 
@@ -41,6 +43,7 @@ final class ObservedOperation {
 
     ObservedOperation(OperationCall call) {
         this.kind = call.kind();
+        this.isNamed = call.subject().name().isPresent();
         this.trace = call.arrival().within();
     }
 
@@ -83,6 +86,10 @@ final class ObservedOperation {
             case Deleted deleted when deleted.outcome() == Outcome.NOT_FOUND ->
                     end(Optional.empty(), deleted.revision());
             case Mutation.Effect effect -> end(failure(effect.outcome()), effect.revision());
+            case DeletedRange(long count, long revision, _) ->
+                    end(Optional.empty(), revision, Optional.empty(), OptionalLong.of(count));
+            case TxnResult _ when kind.nature() == OperationKind.Nature.READ ->
+                    end(Optional.empty(), 0);
             case TxnResult result when kind != OperationKind.KV_TXN ->
                     answered(result.results().getFirst());
             case TxnResult result -> end(Optional.empty(), result.revision());
@@ -91,7 +98,8 @@ final class ObservedOperation {
                     end(Optional.empty(), revision, Optional.empty(), OptionalLong.of(count));
             case Changed changed -> end(Optional.empty(), changed.revision());
             case KeyRequest.Compacted compacted -> end(Optional.empty(), compacted.revision());
-            case Lease lease when kind == OperationKind.LEASE_GRANT ->
+            // An id that the store assigns is the revision of the grant.
+            case Lease lease when kind == OperationKind.LEASE_GRANT && !isNamed ->
                     end(Optional.empty(), lease.id(), Optional.of(Long.toString(lease.id())));
             case Restored restored -> end(Optional.empty(), restored.revision());
             case IssuedToken issued -> end(Optional.empty(), 0, Optional.of(issued.token().id()));
@@ -104,9 +112,14 @@ final class ObservedOperation {
     private static long revision(List<?> results) {
         long newest = 0;
         for (Object result : results) {
-            if (result instanceof Mutation.Effect effect) {
-                newest = Math.max(newest, effect.revision());
-            }
+            long revision =
+                    switch (result) {
+                        case Mutation.Effect effect -> effect.revision();
+                        case DeletedRange deleted -> deleted.revision();
+                        case TxnResult nested -> nested.revision();
+                        default -> 0;
+                    };
+            newest = Math.max(newest, revision);
         }
         return newest;
     }

@@ -1,5 +1,6 @@
 package concord.core.request;
 
+import concord.core.DeleteRange;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Mutation;
@@ -60,12 +61,11 @@ public sealed interface KeyRequest<R> extends Request<R> {
         /// in a transaction, so that it can be retried.
         @Override
         public OperationKind kind() {
-            return txn.compares().isEmpty()
-                            && txn.failure().isEmpty()
-                            && txn.success().size() == 1
-                            && txn.success().getFirst() instanceof Mutation<?> only
-                    ? OperationKind.of(only)
-                    : OperationKind.KV_TXN;
+            return switch (only(txn)) {
+                case Mutation<?> mutation -> OperationKind.of(mutation);
+                case DeleteRange _ -> OperationKind.KV_DELETE_RANGE;
+                default -> OperationKind.KV_TXN;
+            };
         }
 
         @Override
@@ -259,5 +259,12 @@ public sealed interface KeyRequest<R> extends Request<R> {
     /// All keys that a query can find, whatever else it asks of them.
     static Range range(Query query) {
         return KeyFilter.of(query).range();
+    }
+
+    /// The operation that a transaction merely wraps, or else the transaction itself.
+    static Operation only(Txn txn) {
+        return txn.compares().isEmpty() && txn.failure().isEmpty() && txn.success().size() == 1
+                ? txn.success().getFirst()
+                : txn;
     }
 }

@@ -2,6 +2,7 @@ package concord.core.request;
 
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Lifetime;
 import concord.core.spi.OperationKind;
 import concord.core.spi.Subject;
 import java.time.Duration;
@@ -16,6 +17,24 @@ public sealed interface LeaseRequest<R> extends Request<R> {
         @Override
         public OperationKind kind() {
             return OperationKind.LEASE_GRANT;
+        }
+    }
+
+    /// Grants a lease with a chosen id.
+    record GrantChosen(long id, Duration ttl) implements LeaseRequest<Lease> {
+        /// Rejects the id 0.
+        public GrantChosen {
+            var _ = new Lifetime.Leased(id);
+        }
+
+        @Override
+        public OperationKind kind() {
+            return OperationKind.LEASE_GRANT;
+        }
+
+        @Override
+        public Subject subject() {
+            return LeaseRequest.subject(id);
         }
     }
 

@@ -17,6 +17,7 @@ public sealed interface Request<R>
                 MemberRequest,
                 BackupRequest,
                 AuditRequest,
+                ProtocolRequest,
                 Request.Pipelined,
                 Request.Streamed {
 

@@ -3,14 +3,30 @@ package concord.core.spi;
 import concord.core.Concord;
 import concord.core.Setting;
 import concord.core.Settings;
+import java.util.Comparator;
 import java.util.List;
+import java.util.ServiceLoader;
 
 /// A service provider for a server that exposes a store to other processes. The launcher starts all
 /// linked providers.
 public interface EndpointProvider {
 
+    /// Returns the linked providers, starting with those that are on by default.
+    static List<EndpointProvider> linked() {
+        Settings defaults = Settings.defaults();
+        return ServiceLoader.load(EndpointProvider.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .sorted(Comparator.comparing(it -> !it.isEnabled(defaults)))
+                .toList();
+    }
+
     /// Returns the settings that the server defines.
     List<Setting<?>> settings();
+
+    /// Returns whether these settings turn the server on. A launcher starts it only then.
+    default boolean isEnabled(Settings settings) {
+        return true;
+    }
 
     /// Starts the server. The launcher remains responsible for closing the store.
     ///

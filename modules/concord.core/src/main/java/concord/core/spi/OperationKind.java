@@ -5,6 +5,7 @@ import static concord.core.spi.OperationKind.Nature.AUTH;
 import static concord.core.spi.OperationKind.Nature.READ;
 import static concord.core.spi.OperationKind.Nature.WRITE;
 
+import concord.core.Amend;
 import concord.core.Delete;
 import concord.core.Mutation;
 import concord.core.Put;
@@ -115,7 +116,17 @@ public enum OperationKind {
     /// The audit trail is rotated.
     AUDIT_ROTATE("audit.rotate", ADMIN),
     /// A login is rejected or rate-limited. Successful logins appear only through their operations.
-    AUTH_LOGIN("auth.login", AUTH);
+    AUTH_LOGIN("auth.login", AUTH),
+    /// All keys of a range are removed.
+    KV_DELETE_RANGE("kv.delete_range", WRITE),
+    /// A user of the etcd API is created, or its password or roles change.
+    USER_PUT("user.put", ADMIN),
+    /// A user of the etcd API is removed.
+    USER_DROP("user.drop", ADMIN),
+    /// Authentication is turned on through the etcd API.
+    AUTH_ENABLE("auth.enable", ADMIN),
+    /// Authentication is turned off through the etcd API.
+    AUTH_DISABLE("auth.disable", ADMIN);
 
     private final String text;
     private final Nature nature;
@@ -128,7 +139,7 @@ public enum OperationKind {
     /// The kind of a write of one key.
     public static OperationKind of(Mutation<?> mutation) {
         return switch (mutation) {
-            case Put _ -> KV_PUT;
+            case Put _, Amend _ -> KV_PUT;
             case Delete _ -> KV_DELETE;
             case Touch _ -> KV_TOUCH;
         };

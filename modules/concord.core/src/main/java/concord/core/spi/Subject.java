@@ -1,5 +1,7 @@
 package concord.core.spi;
 
+import concord.core.CountedRange;
+import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Key;
 import concord.core.Mutation;
@@ -10,7 +12,6 @@ import concord.core.auth.Secrets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The subject of an operation: keys, or a named object.
 ///
@@ -42,30 +43,39 @@ public record Subject(Optional<Key> key, int keys, Optional<String> name) {
 
     /// The keys of a list of operations.
     public static Subject ofOperations(List<? extends Operation> operations) {
-        return new Subject(
-                operations.stream().flatMap(Subject::key).findFirst(),
-                operations.size(),
-                Optional.empty());
+        return new Subject(first(operations), operations.size(), Optional.empty());
     }
 
     /// The keys of a transaction's compares and of both branches.
     public static Subject of(Txn txn) {
-        Stream<Key> keys =
-                Stream.concat(
-                        txn.compares().stream().map(Txn.Compare::key),
-                        Stream.concat(txn.success().stream(), txn.failure().stream())
-                                .flatMap(Subject::key));
+        Optional<Key> first =
+                txn.compares().isEmpty()
+                        ? first(txn.success()).or(() -> first(txn.failure()))
+                        : Optional.of(txn.compares().getFirst().key());
         return new Subject(
-                keys.findFirst(),
+                first,
                 txn.compares().size() + txn.success().size() + txn.failure().size(),
                 Optional.empty());
     }
 
-    private static Stream<Key> key(Operation operation) {
+    private static Optional<Key> first(List<? extends Operation> operations) {
+        for (Operation operation : operations) {
+            Optional<Key> key = key(operation);
+            if (key.isPresent()) {
+                return key;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Key> key(Operation operation) {
         return switch (operation) {
-            case Mutation<?> mutation -> Stream.of(mutation.key());
-            case Get get -> Stream.of(get.key());
-            case Range range -> range.from().stream();
+            case Mutation<?> mutation -> Optional.of(mutation.key());
+            case Get get -> Optional.of(get.key());
+            case Range range -> range.from();
+            case CountedRange(Range range) -> range.from();
+            case DeleteRange(Range range, _) -> range.from();
+            case Txn nested -> of(nested).key();
         };
     }
 

@@ -62,6 +62,13 @@ public final class Compressor {
     }
 
     private List<Operation> compressed(List<Operation> operations) {
-        return operations.stream().map(it -> it instanceof Put put ? compressed(put) : it).toList();
+        return operations.stream()
+                .map(it ->
+                        switch (it) {
+                            case Put put -> compressed(put);
+                            case Txn nested -> compressed(nested);
+                            default -> it;
+                        })
+                .toList();
     }
 }

@@ -4,10 +4,10 @@ import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Mutation;
 import concord.core.Operation;
-import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Txn;
 import concord.core.Value;
+import concord.core.command.Writes;
 import concord.core.spi.Engine;
 import concord.core.spi.Proposal;
 import java.util.List;
@@ -49,9 +49,7 @@ public record Limits(long own, LongSupplier common, int batchMax) {
     }
 
     void check(Operation operation) {
-        if (operation instanceof Put put) {
-            check(put.value());
-        }
+        checkValue(Writes.valueBytes(operation));
         if (operation instanceof Mutation<?> mutation) {
             check(mutation.condition());
         }
@@ -60,19 +58,40 @@ public record Limits(long own, LongSupplier common, int batchMax) {
     /// A batch is one command: its values together keep to the limit of one, so that the log
     /// carries it.
     void check(Txn txn) {
-        checkCount(txn.compares().size());
-        txn.compares().forEach(compare -> check(compare.condition()));
-        check(txn.success());
-        check(txn.failure());
+        var _ = checked(txn);
     }
 
-    private void check(List<Operation> operations) {
-        checkCount(operations.size());
+    /// The most that a transaction does on any path through it and its nested ones.
+    private record Size(int compares, int operations, long bytes) {}
+
+    private Size checked(Txn txn) {
+        txn.compares().forEach(compare -> check(compare.condition()));
+        Size success = checked(txn.success());
+        Size failure = checked(txn.failure());
+        int compares = txn.compares().size() + Math.max(success.compares, failure.compares);
+        checkCount(compares);
+        return new Size(
+                compares,
+                Math.max(success.operations, failure.operations),
+                Math.max(success.bytes, failure.bytes));
+    }
+
+    private Size checked(List<Operation> operations) {
+        int compares = 0;
+        int count = operations.size();
         long bytes = 0;
         for (Operation operation : operations) {
-            check(operation);
-            bytes += operation instanceof Put put ? put.value().length() : 0;
+            if (operation instanceof Txn txn) {
+                Size nested = checked(txn);
+                compares += nested.compares;
+                count += nested.operations;
+                bytes += nested.bytes;
+            } else {
+                check(operation);
+                bytes += Writes.valueBytes(operation);
+            }
         }
+        checkCount(count);
         long most = valueMaxBytes();
         if (bytes > most) {
             throw new ConcordException.InvalidRequest(
@@ -82,6 +101,7 @@ public record Limits(long own, LongSupplier common, int batchMax) {
                             + most
                             + " are allowed (limits.value-max-bytes): split it");
         }
+        return new Size(compares, count, bytes);
     }
 
     void checkCount(int operations) {
@@ -99,18 +119,22 @@ public record Limits(long own, LongSupplier common, int batchMax) {
 
     private void check(Condition condition) {
         if (condition instanceof Condition.Valued(_, Value operand)) {
-            check(operand);
+            checkValue(operand.length());
+        } else if (condition instanceof Condition.Bytewise(_, Value operand)) {
+            checkValue(operand.length());
+        } else if (condition instanceof Condition.UpTo(_, Condition each)) {
+            check(each);
         }
     }
 
-    private void check(Value value) {
+    private void checkValue(int length) {
         long most = valueMaxBytes();
-        if (value.length() > most) {
+        if (length > most) {
             throw most == own
-                    ? new ConcordException.ValueTooLarge(value.length(), most)
+                    ? new ConcordException.ValueTooLarge(length, most)
                     : new ConcordException.ValueTooLarge(
                             "value has "
-                                    + value.length()
+                                    + length
                                     + " bytes; at most "
                                     + most
                                     + " are allowed, the smallest limits.value-max-bytes of all"

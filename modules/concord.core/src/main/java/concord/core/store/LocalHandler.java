@@ -26,6 +26,7 @@ import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
 import concord.core.request.MemberRequest;
+import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
 import concord.core.watch.WatchDispatcher;
 import java.time.Duration;
@@ -101,6 +102,20 @@ public final class LocalHandler implements Handler {
             case MemberRequest<?> member -> answer(member);
             case BackupRequest<?> backup -> answer(backup);
             case AuditRequest<?> audit -> answer(audit);
+            case ProtocolRequest<?> protocol -> answer(protocol, context);
+        };
+    }
+
+    private Object answer(ProtocolRequest<?> request, Context context) {
+        return switch (request) {
+            case ProtocolRequest.Inspect(var txn) -> keys.inspect(txn, context);
+            case ProtocolRequest.GetRevisions _ ->
+                    new ProtocolRequest.Revisions(
+                            upToDate(context).oldestRevision(), machine.counts().revision());
+            case ProtocolRequest.GetAttribute(String name) ->
+                    upToDate(context).attributes().get(name);
+            case ProtocolRequest.SetAttribute set ->
+                    change(new Command.SetAttribute(set.name(), set.next()), context);
         };
     }
 
@@ -108,6 +123,8 @@ public final class LocalHandler implements Handler {
         return switch (request) {
             case LeaseRequest.Grant(Duration ttl) ->
                     lease(new Command.Grant(Lifetime.checked(ttl).toMillis()), context);
+            case LeaseRequest.GrantChosen(long id, Duration ttl) ->
+                    lease(new Command.GrantChosen(id, Lifetime.checked(ttl).toMillis()), context);
             case LeaseRequest.KeepAlive(long id) -> lease(new Command.KeepAlive(id), context);
             case LeaseRequest.Revoke(long id) -> change(new Command.Revoke(id), context);
             case LeaseRequest.Get(long id) -> upToDate(context).lease(id);

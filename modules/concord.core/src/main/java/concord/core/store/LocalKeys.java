@@ -147,6 +147,11 @@ final class LocalKeys {
         return found;
     }
 
+    TxnResult inspect(Txn txn, Context context) {
+        calls.limits().check(txn);
+        return viewed(OptionalLong.empty(), context, view -> view.inspect(txn));
+    }
+
     private List<Result> execute(List<Operation> operations, Context context) {
         if (operations.isEmpty()) {
             return List.of(); // nothing to do takes no revision, and no wait

@@ -4,9 +4,9 @@ import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Watch;
-import concord.core.Watcher;
 import concord.core.machine.ChangeFilter;
 import concord.core.machine.StoreMachine;
+import concord.core.request.SignallingWatcher;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A watcher, implemented as a cursor into the history. Once caught up, it sleeps until the
 /// [WatchDispatcher] wakes it.
-final class Subscription implements Watcher {
+final class Subscription implements SignallingWatcher {
 
     private final WatchDispatcher dispatcher;
     private final StoreMachine machine;
@@ -31,6 +31,7 @@ final class Subscription implements Watcher {
 
     private boolean sleeps;
     private volatile boolean closed;
+    private volatile Runnable ready = () -> {};
 
     Subscription(WatchDispatcher dispatcher, StoreMachine machine, Watch watch, long first) {
         this.dispatcher = dispatcher;
@@ -38,6 +39,11 @@ final class Subscription implements Watcher {
         this.watch = watch;
         this.filter = ChangeFilter.of(watch);
         this.cursor = first;
+    }
+
+    @Override
+    public void onReady(Runnable listener) {
+        ready = listener;
     }
 
     boolean wants(Key key) {
@@ -62,6 +68,7 @@ final class Subscription implements Watcher {
                 cursor = revision;
                 sleeps = false;
                 woken.signal();
+                ready.run();
             }
         } finally {
             lock.unlock();
@@ -158,6 +165,7 @@ final class Subscription implements Watcher {
         lock.lock();
         try {
             woken.signalAll();
+            ready.run();
         } finally {
             lock.unlock();
         }

@@ -143,7 +143,7 @@ public final class WatchDispatcher implements AutoCloseable {
     }
 
     private static boolean isKey(Range range) {
-        return range.toInclusive() && range.from().equals(range.to());
+        return range.onlyKey().isPresent();
     }
 
     private static boolean isPrefix(Range range) {

@@ -20,6 +20,10 @@ import java.util.List;
 final class Driver {
 
     final StoreMachine machine = new StoreMachine();
+
+    /// The command format of its entries.
+    int format = Codec.FORMAT;
+
     private long applied;
 
     static Position position(long commands) {
@@ -31,7 +35,7 @@ final class Driver {
     /// @return the encoded replies
     ByteBuffer ride(List<Command> commands) {
         List<Pending<Reply>> pending = pending(commands);
-        machine.apply(next(commands), pending);
+        machine.apply(next(commands), format, pending);
         return replies(pending);
     }
 
@@ -40,7 +44,7 @@ final class Driver {
     /// @return the encoded replies
     ByteBuffer replay(List<Command> commands) {
         List<Reply> replies = new ArrayList<>();
-        machine.replay(next(commands), Codec.FORMAT, encoded(commands), replies::add);
+        machine.replay(next(commands), format, encoded(commands), replies::add);
         return bytes(replies);
     }
 

@@ -3,16 +3,22 @@ package concord.core.machine;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.core.Amend;
 import concord.core.Comparison;
 import concord.core.Condition;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Got;
 import concord.core.Index;
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Lifetime;
 import concord.core.Outcome;
 import concord.core.Page;
 import concord.core.Predicate;
@@ -34,6 +40,7 @@ import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
+import concord.core.request.Attribute;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.spi.Origin;
 import concord.core.value.StoredValue;
@@ -112,17 +119,77 @@ class GoldenBytesTest {
         commands.putAll(restoreCommands());
         Map<String, Reply> replies = new LinkedHashMap<>(replies());
         replies.put("tokened", new Reply.Tokened(TOKEN));
+        assertGolden("command-format-4.txt", commands, replies);
+    }
+
+    private static void assertGolden(
+            String file, Map<String, Command> commands, Map<String, Reply> replies)
+            throws IOException {
         Map<String, String> encoded = new LinkedHashMap<>();
         commands.forEach((name, command) -> encoded.put(name, hex(encoded(command))));
         replies.forEach((name, reply) -> encoded.put(name, hex(encoded(reply))));
-        Map<String, String> golden = golden("command-format-4.txt", encoded);
+        Map<String, String> golden = golden(file, encoded);
         assertEquals(golden, encoded, changed("commands", "Codec.FORMAT"));
 
         commands.forEach((name, command) ->
                 assertEquals(command, Codec.readCommand(bytes(golden, name)), name));
         replies.forEach(
                 (name, reply) -> assertEquals(reply, Codec.readReply(bytes(golden, name)), name));
-        assertEquals(4, Codec.FORMAT, "the newest format has no golden file");
+    }
+
+    private static Map<String, Command> commandsOfFormat5() {
+        Key key = Key.of("a");
+        Range range = Range.between("a", "b");
+        Condition bytes = new Condition.Bytewise(Comparison.LESS, Value.raw(new byte[] {1}));
+        Map<String, Command> commands = new LinkedHashMap<>();
+        commands.put("grant-chosen", new Command.GrantChosen(-7, 60_000));
+        commands.put(
+                "set-attribute",
+                new Command.SetAttribute("ä", Attribute.UNSET.next(new byte[] {1, 2}, true)));
+        commands.put(
+                "delete-range",
+                new Command.Transact(Txn.of(DeleteRange.of(range).returningPrevious())));
+        commands.put(
+                "put-negative-lease",
+                new Command.Write(Put.of(key, Value.of(1)).lifetime(new Lifetime.Leased(-7))));
+        commands.put(
+                "amend-value",
+                new Command.Write(
+                        new Amend(key, Optional.of(Value.of(2)), Optional.empty(), true)));
+        commands.put(
+                "amend-lease",
+                new Command.Write(
+                        new Amend(
+                                key,
+                                Optional.empty(),
+                                Optional.of(new Lifetime.Leased(-7)),
+                                false)));
+        commands.put("delete-bytewise", new Command.Write(Delete.of(key).when(bytes)));
+        commands.put(
+                "compare-range",
+                new Command.Transact(Txn.when(key, new Condition.UpTo(range.to(), bytes))));
+        commands.put(
+                "counted-range",
+                new Command.Transact(Txn.of().otherwise(new CountedRange(range.limit(2).at(3)))));
+        commands.put("nested", new Command.Transact(Txn.of(Txn.of(Get.of(key)))));
+        return commands;
+    }
+
+    @Test
+    void commandsAndRepliesThatFormat5Adds() throws IOException {
+        var nested =
+                new TxnResult(
+                        false,
+                        9,
+                        List.of(
+                                new CountedPage(List.of(ENTRY), 2, 8),
+                                new DeletedRange(1, 9, List.of(ENTRY))));
+        Map<String, Reply> replies = new LinkedHashMap<>();
+        replies.put("nested-result", new Reply.ToTransact(new TxnResult(true, 9, List.of(nested))));
+        replies.put("too-old", new Reply.TooOld(1, 2));
+        assertGolden("command-format-5.txt", commandsOfFormat5(), replies);
+        commandsOfFormat5().forEach((name, command) -> assertEquals(5, command.format(), name));
+        assertEquals(5, Codec.FORMAT, "the newest format has no golden file");
     }
 
     @Test
@@ -177,11 +244,28 @@ class GoldenBytesTest {
         assertEquals(driver.machine.access().tokens(), restored.machine.access().tokens());
         assertEquals(driver.machine.access().allRoles(), restored.machine.access().allRoles());
         assertArrayEquals(driver.image(), restored.image());
-        assertEquals(5, SnapshotFormat.VERSION, "the newest format has no golden file");
+    }
+
+    @Test
+    void snapshotsOfFormat6() throws IOException {
+        Driver driver = everythingAndWhoMayDoIt();
+        driver.format = 5;
+        driver.ride(List.copyOf(commandsOfFormat5().values()));
+        Map<String, String> image = Map.of("snapshot", hex(ByteBuffer.wrap(driver.image())));
+        Map<String, String> golden = golden("snapshot-format-6.txt", image);
+        assertEquals(golden, image, changed("snapshots", "SnapshotFormat.VERSION"));
+
+        Driver restored = assertHolds(driver, golden);
+        assertEquals(
+                Attribute.UNSET.next(new byte[] {1, 2}, true),
+                restored.machine.attributes().get("ä"));
+        assertEquals(List.of(Key.of("a")), restored.machine.keysOf(-7));
+        assertEquals(6, SnapshotFormat.VERSION, "the newest format has no golden file");
     }
 
     private static Driver everything() {
         Driver driver = new Driver();
+        driver.format = 4;
         driver.ride(List.copyOf(commands().values()));
         return driver;
     }

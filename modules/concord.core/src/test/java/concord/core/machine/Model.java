@@ -1,10 +1,15 @@
 package concord.core.machine;
 
+import concord.core.Amend;
 import concord.core.Change;
 import concord.core.Changes;
 import concord.core.Condition;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Got;
@@ -30,6 +35,7 @@ import concord.core.command.AccessCommand;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
+import concord.core.command.Writes;
 import concord.core.query.Canonical;
 import concord.core.query.KeyFilter;
 import concord.core.query.Matcher;
@@ -39,6 +45,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +57,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The store as the contract says it, too simple to be wrong: a copy of all entries for every
@@ -69,6 +77,7 @@ final class Model {
     private final Map<String, Txn> asked = new HashMap<>();
     private final Map<String, Reply> answered = new HashMap<>();
     private final TreeMap<String, Index> indexes = new TreeMap<>();
+    private final Map<String, Long> attributes = new HashMap<>();
     private long revision;
     private long floor;
     private long time;
@@ -116,15 +125,19 @@ final class Model {
         time = at;
         expire();
         return switch (command) {
-            case Command.Write(Put put) -> {
-                Reply missing = missingLease(put);
-                if (missing != null) {
-                    yield missing;
+            case Command.Write(Put put) -> write(put);
+            case Command.Write(Amend amend) -> write(amend);
+            case Command.GrantChosen(long id, long ttlMillis) ->
+                    leases.containsKey(id) ? refusal() : grant(id, ttlMillis);
+            case Command.SetAttribute(String name, var next) -> {
+                if (next.version() != attributes.getOrDefault(name, 0L) + 1) {
+                    yield refusal();
                 }
-                TreeMap<Key, Entry> before = new TreeMap<>(entries);
-                boolean[] wrote = new boolean[1];
-                Written written = (Written) execute(put, wrote);
-                yield committed(before, wrote, new Reply.ToWrite(written));
+                attributes.put(name, next.version());
+                if (revision == 0) {
+                    next();
+                }
+                yield new Reply.Done(revision);
             }
             case Command.Write(Delete delete) -> new Reply.ToWrite((Deleted) alone(delete));
             case Command.Write(Touch touch) -> new Reply.ToWrite((Touched) alone(touch));
@@ -168,7 +181,9 @@ final class Model {
                 yield new Reply.Counted(known ? 1 : 0, revision);
             }
             case Command.Grant(long ttlMillis) -> {
-                next();
+                do {
+                    next();
+                } while (leases.containsKey(revision));
                 yield grant(revision, ttlMillis);
             }
             case Command.KeepAlive(long id) ->
@@ -185,6 +200,13 @@ final class Model {
             case AccessCommand _ -> throw new IllegalArgumentException("knows no tokens");
             case RestoreCommand _ -> throw new IllegalArgumentException("knows no backups");
         };
+    }
+
+    private Reply write(Operation operation) {
+        Reply reply = transact(Txn.of(operation));
+        return reply instanceof Reply.ToTransact(var result)
+                ? new Reply.ToWrite((Written) result.results().getFirst())
+                : reply;
     }
 
     private Reply committed(Map<Key, Entry> before, boolean[] wrote, Reply reply) {
@@ -332,12 +354,19 @@ final class Model {
                 : new Changes(of, Instant.ofEpochMilli(after.time), changes);
     }
 
-    private @Nullable Reply missingLease(Operation operation) {
-        return operation instanceof Put put
-                        && put.lifetime() instanceof Lifetime.Leased(long id)
-                        && !leases.containsKey(id)
-                ? noLease(id)
-                : null;
+    /// The reason that an operation cannot start, or null.
+    private @Nullable Reply obstacle(Operation operation) {
+        if (operation instanceof CountedRange(Range range)) {
+            long wanted = range.revision().orElse(revision);
+            if (wanted > revision) {
+                return new Reply.Refused(
+                        Reply.Reason.INVALID_REQUEST,
+                        "revision is " + wanted + "; the newest is " + revision);
+            }
+            return wanted < floor ? new Reply.TooOld(wanted, floor) : null;
+        }
+        long id = Writes.lease(operation);
+        return id != 0 && !leases.containsKey(id) ? noLease(id) : null;
     }
 
     private Result alone(Operation operation) {
@@ -363,7 +392,7 @@ final class Model {
                             "idempotency_key '" + key + "' was used for another transaction");
         }
         Reply reply = transact(txn);
-        if (!(reply instanceof Reply.Refused)) {
+        if (!(reply instanceof Reply.Failure)) {
             asked.put(key, txn);
             answered.put(key, reply);
         }
@@ -371,27 +400,97 @@ final class Model {
     }
 
     private Reply transact(Txn txn) {
-        boolean succeeded =
-                txn.compares().stream()
-                        .allMatch(it -> holds(it.condition(), entries.get(it.key())));
-        List<Operation> operations = succeeded ? txn.success() : txn.failure();
-        for (Operation operation : operations) {
-            Reply missing = missingLease(operation);
-            if (missing != null) {
-                return missing;
+        TreeMap<Key, Entry> before = new TreeMap<>(entries);
+        List<Operation> steps = steps(txn).toList();
+        for (Operation step : steps) {
+            if (obstacle(step) instanceof Reply obstacle) {
+                return obstacle;
             }
         }
-        TreeMap<Key, Entry> before = new TreeMap<>(entries);
         boolean[] wrote = new boolean[1];
         List<Result> results = new ArrayList<>();
-        operations.forEach(operation -> results.add(execute(operation, wrote)));
-        long after = wrote[0] ? revision + 1 : revision;
+        for (Operation step : steps) {
+            if (step instanceof Amend amend && !entries.containsKey(amend.key())) {
+                entries = before;
+                return new Reply.Refused(Reply.Reason.NOT_FOUND, "there is no key to amend");
+            }
+            results.add(execute(step, wrote));
+        }
         return committed(
-                before, wrote, new Reply.ToTransact(new TxnResult(succeeded, after, results)));
+                before, wrote, new Reply.ToTransact(result(txn, before, results, after(wrote))));
+    }
+
+    private long after(boolean[] wrote) {
+        return wrote[0] ? revision + 1 : revision;
+    }
+
+    private Stream<Operation> steps(Operation operation) {
+        return operation instanceof Txn txn
+                ? (succeeds(txn, entries) ? txn.success() : txn.failure())
+                        .stream().flatMap(this::steps)
+                : Stream.of(operation);
+    }
+
+    private static TxnResult result(
+            Txn txn, Map<Key, Entry> before, List<Result> steps, long after) {
+        boolean succeeded = succeeds(txn, before);
+        List<Result> results = new ArrayList<>();
+        for (Operation it : succeeded ? txn.success() : txn.failure()) {
+            results.add(
+                    it instanceof Txn nested
+                            ? result(nested, before, steps, after)
+                            : steps.removeFirst());
+        }
+        return new TxnResult(succeeded, after, results);
+    }
+
+    private static boolean succeeds(Txn txn, Map<Key, Entry> entries) {
+        return txn.compares().stream()
+                .allMatch(compare -> {
+                    List<Entry> tested = within(compare.range(), entries);
+                    return tested.isEmpty()
+                            ? holds(compare.condition(), null)
+                            : tested.stream().allMatch(it -> holds(compare.condition(), it));
+                });
+    }
+
+    private static List<Entry> within(Range range, Map<Key, Entry> entries) {
+        return entries.values().stream().filter(it -> contains(range, it.key())).toList();
     }
 
     private Result execute(Operation operation, boolean[] wrote) {
         return switch (operation) {
+            case Txn _ -> throw new IllegalArgumentException("not a step");
+            case Amend(Key key, var value, var lifetime, boolean previous) -> {
+                Entry old = Objects.requireNonNull(entries.get(key));
+                Lifetime kept =
+                        old.lease().isPresent()
+                                ? Lifetime.lease(old.lease().getAsLong())
+                                : old.expiresAt()
+                                        .map(it ->
+                                                Lifetime.ttl(
+                                                        Duration.between(
+                                                                Instant.ofEpochMilli(time), it)))
+                                        .orElse(Lifetime.UNLIMITED);
+                Put put = Put.of(key, value.orElse(old.value())).lifetime(lifetime.orElse(kept));
+                yield execute(previous ? put.returningPrevious() : put, wrote);
+            }
+            case DeleteRange(Range range, boolean previous) -> {
+                List<Entry> gone = within(range, entries);
+                wrote[0] |= entries.values().removeAll(gone);
+                yield new DeletedRange(gone.size(), after(wrote), previous ? gone : List.of());
+            }
+            case CountedRange(Range range) -> {
+                Past then =
+                        range.revision().isPresent()
+                                ? past(range.revision().getAsLong())
+                                : new Past(entries, time);
+                List<Entry> all = page(range.limit(Integer.MAX_VALUE), then, 0).entries();
+                yield new CountedPage(
+                        all.stream().limit(range.limit().orElse(all.size())).toList(),
+                        all.size(),
+                        after(wrote));
+            }
             case Put put -> {
                 Optional<Entry> old = Optional.ofNullable(entries.get(put.key()));
                 Optional<Entry> previous = old.filter(_ -> put.returnsPrevious());
@@ -535,6 +634,11 @@ final class Model {
                                     StoredValue.of(entry.value()),
                                     comparison,
                                     StoredValue.of(operand));
+            case Condition.Bytewise(var comparison, Value operand) ->
+                    entry != null
+                            && comparison.holds(
+                                    Arrays.compareUnsigned(entry.value().bytes(), operand.bytes()));
+            case Condition.UpTo(_, Condition each) -> holds(each, entry);
             case Condition.Where(Predicate predicate) ->
                     entry != null
                             && entry.value().isJson()

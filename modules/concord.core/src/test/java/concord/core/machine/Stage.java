@@ -3,7 +3,9 @@ package concord.core.machine;
 import concord.core.Change;
 import concord.core.Changes;
 import concord.core.ConcordException;
+import concord.core.CountedPage;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.Got;
 import concord.core.Key;
@@ -184,7 +186,7 @@ final class Stage {
                     List.of(count + ", revision " + revision);
             case Reply.Leased(Lease lease) -> List.of(text(lease));
             case Reply.Tokened(Token token) -> List.of(token.toString());
-            case Reply.Refused refused -> throw refused.exception();
+            case Reply.Failure failure -> throw failure.exception();
         };
     }
 
@@ -197,6 +199,7 @@ final class Stage {
             case Touched(var outcome, long revision) -> text(outcome, revision, Optional.empty());
             case Got(var entry) -> entry.map(Stage::text).orElse("absent");
             case Page page -> String.join("; ", text(page));
+            case CountedPage _, DeletedRange _, TxnResult _ -> result.toString();
         };
     }
 

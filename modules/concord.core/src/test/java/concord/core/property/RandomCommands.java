@@ -1,9 +1,12 @@
 package concord.core.property;
 
+import concord.core.Amend;
 import concord.core.Comparison;
 import concord.core.Compression;
 import concord.core.Condition;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Index;
 import concord.core.Key;
@@ -17,6 +20,7 @@ import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.Value;
 import concord.core.command.Command;
+import concord.core.request.Attribute;
 import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +101,13 @@ public final class RandomCommands {
 
     /// The next one: mostly puts and deletes, now and then anything else.
     public Command next() {
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(27)) {
+            case 24 -> new Command.Write(amend());
+            case 25 -> new Command.GrantChosen(random.nextInt(1, 100), random.nextInt(1, 400));
+            case 26 ->
+                    new Command.SetAttribute(
+                            "attribute",
+                            new Attribute(random.nextInt(5), value(), random.nextBoolean()));
             case 20 -> new Command.CreateIndex(index());
             case 21 -> new Command.DropIndex(index().name());
             case 22 -> new Command.DeleteWhere(textQuery());
@@ -162,6 +172,7 @@ public final class RandomCommands {
             case 4 -> Condition.value(value());
             case 5 -> new Condition.Where(predicate(1));
             case 6 -> new Condition.Valued(comparisons[random.nextInt(6)], scalar());
+            case 7 -> new Condition.Bytewise(comparisons[random.nextInt(6)], scalar());
             default -> Condition.ALWAYS;
         };
     }
@@ -241,12 +252,27 @@ public final class RandomCommands {
                 });
     }
 
+    private Amend amend() {
+        return new Amend(key(), maybe(value()), maybe(lifetime()), random.nextBoolean());
+    }
+
+    private <T> Optional<T> maybe(T value) {
+        return random.nextBoolean() ? Optional.of(value) : Optional.empty();
+    }
+
     private Txn txn() {
+        Txn txn = nested();
+        return random.nextInt(3) == 0 ? txn.once("key " + random.nextInt(20)) : txn;
+    }
+
+    private Txn nested() {
         Txn txn = new Txn(List.of(), operations(), operations(), Optional.empty());
         for (int i = random.nextInt(3); i > 0; i--) {
-            txn = txn.and(key(), condition());
+            Condition each = condition();
+            boolean isRange = !each.equals(Condition.ALWAYS) && random.nextBoolean();
+            txn = txn.and(key(), isRange ? new Condition.UpTo(maybe(key()), each) : each);
         }
-        return random.nextInt(3) == 0 ? txn.once("key " + random.nextInt(20)) : txn;
+        return txn;
     }
 
     private List<Operation> operations() {
@@ -254,7 +280,13 @@ public final class RandomCommands {
     }
 
     private Operation operation() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(14)) {
+            case 4 -> nested();
+            case 5 -> amend();
+            case 6 -> new DeleteRange(Range.between(key(), key()), random.nextBoolean());
+            case 7 ->
+                    new CountedRange(
+                            random.nextBoolean() ? range() : range().at(random.nextInt(200)));
             case 0 -> delete();
             case 1 -> touch();
             case 2 -> Get.of(key());

@@ -46,7 +46,11 @@ final class LeaseService {
 
     private GrantResponse grant(Call call, GrantRequest request) {
         Store store = members.store(call);
-        Lease lease = store.leases().grant(Duration.ofMillis(request.getTtlMillis()));
+        Duration ttl = Duration.ofMillis(request.getTtlMillis());
+        Lease lease =
+                request.getId() == 0
+                        ? store.leases().grant(ttl)
+                        : store.leases().grant(request.getId(), ttl);
         return GrantResponse.newBuilder().setLease(Leases.message(lease, store.now())).build();
     }
 

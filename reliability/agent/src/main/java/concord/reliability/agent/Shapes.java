@@ -86,7 +86,7 @@ final class Shapes {
                 case Written it -> node.put("done", it.done()).put("revision", it.revision());
                 case Deleted it -> node.put("done", it.existed()).put("revision", it.revision());
                 case Got it -> it.entry().ifPresent(entry -> entry(entry, node));
-                case Touched _, Page _ -> {}
+                default -> {}
             }
         }
     }

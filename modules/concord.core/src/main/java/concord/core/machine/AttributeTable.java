@@ -1,0 +1,67 @@
+package concord.core.machine;
+
+import concord.core.ConcordException;
+import concord.core.request.Attribute;
+import concord.core.snapshot.SnapshotFormat;
+import concord.core.value.StoredValue;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// An immutable table of attributes. Every change creates a new instance.
+public final class AttributeTable {
+
+    private final SortedMap<String, Attribute> byName;
+    private final boolean requiresLogin;
+
+    AttributeTable(SortedMap<String, Attribute> byName) {
+        this.byName = byName;
+        this.requiresLogin = byName.values().stream().anyMatch(Attribute::requiresLogin);
+    }
+
+    /// Returns an attribute, or [Attribute#UNSET].
+    public Attribute get(String name) {
+        return byName.getOrDefault(name, Attribute.UNSET);
+    }
+
+    /// Returns whether any attribute requires credentials of network clients.
+    public boolean requiresLogin() {
+        return requiresLogin;
+    }
+
+    AttributeTable with(String name, Attribute attribute) {
+        SortedMap<String, Attribute> changed = new TreeMap<>(byName);
+        changed.put(name, attribute);
+        return new AttributeTable(changed);
+    }
+
+    void writeTo(DataOutput out) throws IOException {
+        out.writeInt(byName.size());
+        for (Map.Entry<String, Attribute> it : byName.entrySet()) {
+            byte[] name = it.getKey().getBytes(StandardCharsets.UTF_8);
+            out.writeInt(name.length);
+            out.write(name);
+            out.writeLong(it.getValue().version());
+            Content.writeValue(StoredValue.of(it.getValue().value()), out);
+            out.writeBoolean(it.getValue().requiresLogin());
+        }
+    }
+
+    static AttributeTable read(DataInput in) throws IOException {
+        SortedMap<String, Attribute> byName = new TreeMap<>();
+        int count = in.readInt();
+        for (int i = 0; i < count; i++) {
+            byName.put(
+                    SnapshotFormat.readText(in, in.readInt()),
+                    new Attribute(in.readLong(), Content.readValue(in), in.readBoolean()));
+        }
+        if (byName.size() != count) {
+            throw new ConcordException.Damaged("an invalid count of attributes");
+        }
+        return new AttributeTable(byName);
+    }
+}

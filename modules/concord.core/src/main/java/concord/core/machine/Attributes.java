@@ -1,0 +1,52 @@
+package concord.core.machine;
+
+import concord.core.request.Attribute;
+import concord.core.snapshot.SnapshotSection;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.TreeMap;
+
+/// The snapshot section with the attributes. Single writer, concurrent readers.
+final class Attributes implements SnapshotSection {
+
+    private volatile AttributeTable table = new AttributeTable(new TreeMap<>());
+
+    AttributeTable table() {
+        return table;
+    }
+
+    /// @return false if `next` does not follow the current version
+    boolean set(String name, Attribute next) {
+        AttributeTable before = table;
+        boolean follows = next.version() == before.get(name).version() + 1;
+        if (follows) {
+            table = before.with(name, next);
+        }
+        return follows;
+    }
+
+    @Override
+    public byte tag() {
+        return 10;
+    }
+
+    @Override
+    public Saved capture() {
+        AttributeTable captured = table;
+        return new Saved() {
+            @Override
+            public void writeTo(DataOutput out) throws IOException {
+                captured.writeTo(out);
+            }
+
+            @Override
+            public void release() {}
+        };
+    }
+
+    @Override
+    public void load(DataInput in) throws IOException {
+        table = AttributeTable.read(in);
+    }
+}

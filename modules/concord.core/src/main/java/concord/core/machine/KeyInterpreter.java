@@ -1,0 +1,179 @@
+package concord.core.machine;
+
+import concord.core.Amend;
+import concord.core.Delete;
+import concord.core.Deleted;
+import concord.core.Entry;
+import concord.core.Key;
+import concord.core.Lifetime;
+import concord.core.Mutation;
+import concord.core.Operation;
+import concord.core.Outcome;
+import concord.core.Put;
+import concord.core.Touch;
+import concord.core.Touched;
+import concord.core.Written;
+import concord.core.command.Reply;
+import concord.core.command.Writes;
+import concord.core.value.StoredKey;
+import concord.core.value.StoredValue;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Applies writes of single keys.
+final class KeyInterpreter {
+
+    private final State state;
+    private final Writer writer;
+
+    KeyInterpreter(State state) {
+        this.state = state;
+        this.writer = state.writer;
+    }
+
+    Reply write(Mutation<?> mutation) {
+        Reply.Refused missing = missingLease(mutation);
+        if (missing != null) {
+            return missing;
+        }
+        state.expiry.expireIfDue(mutation.key());
+        missing = missingKey(mutation);
+        if (missing != null) {
+            return missing;
+        }
+        Reply reply = new Reply.ToWrite(mutate(mutation));
+        if (mutation instanceof Touch) {
+            writer.commit(); // the value stays, so unique indexes need no check
+            return reply;
+        }
+        return committed(reply);
+    }
+
+    Mutation.Effect mutate(Mutation<?> mutation) {
+        return switch (mutation) {
+            case Put put -> put(put);
+            case Amend amend -> amend(amend);
+            case Delete delete -> delete(delete);
+            case Touch touch -> touch(touch);
+        };
+    }
+
+    /// Commits what was written, unless a unique index forbids it.
+    Reply committed(Reply reply) {
+        String violation = writer.violation();
+        if (violation != null) {
+            writer.rollback();
+            return new Reply.Refused(Reply.Reason.CONDITION_FAILED, violation);
+        }
+        writer.commit();
+        return reply;
+    }
+
+    /// The refusal of a write that names an unknown lease, or null.
+    Reply.@Nullable Refused missingLease(Operation operation) {
+        long id = Writes.lease(operation);
+        return id != 0 && state.expiry.lease(id) == null ? Leases.missing(id) : null;
+    }
+
+    /// The refusal of an amend whose key is absent, or null.
+    Reply.@Nullable Refused missingKey(Operation operation) {
+        return operation instanceof Amend amend && alive(state.entries.get(amend.key())) == null
+                ? new Reply.Refused(Reply.Reason.NOT_FOUND, "there is no key to amend")
+                : null;
+    }
+
+    private @Nullable Version alive(@Nullable Chain chain) {
+        return chain == null ? null : chain.aliveAt(Long.MAX_VALUE, state.progress.time());
+    }
+
+    private static Optional<Entry> shown(boolean wanted, Key key, @Nullable Version version) {
+        return wanted && version != null
+                ? Optional.ofNullable(version.entry(key))
+                : Optional.empty();
+    }
+
+    private Written put(Put put) {
+        StoredKey key = StoredKey.of(put.key());
+        Chain chain = state.entries.get(key);
+        Version old = alive(chain);
+        Optional<Entry> previous = shown(put.returnsPrevious(), key, old);
+        Outcome outcome = ConditionEvaluator.judge(put.condition(), old);
+        if (outcome != Outcome.DONE) {
+            return new Written(outcome, state.progress.revision(), previous);
+        }
+        long revision = writer.revision();
+        writer.write(
+                key,
+                chain,
+                Version.of(
+                        StoredValue.of(put.value()),
+                        old == null ? revision : old.createRevision,
+                        revision,
+                        old == null ? 1 : old.version + 1,
+                        expiresAt(put.lifetime()),
+                        Writes.lease(put),
+                        writer.behind(chain)));
+        return new Written(Outcome.DONE, revision, previous);
+    }
+
+    private long expiresAt(Lifetime lifetime) {
+        return lifetime instanceof Lifetime.Ttl(Duration ttl)
+                ? state.progress.deadline(ttl.toMillis())
+                : Version.NEVER;
+    }
+
+    private Written amend(Amend amend) {
+        StoredKey key = StoredKey.of(amend.key());
+        Chain chain = state.entries.get(key);
+        Version old = Objects.requireNonNull(alive(chain));
+        long revision = writer.revision();
+        writer.write(
+                key,
+                chain,
+                Version.of(
+                        StoredValue.of(amend.value().orElse(Objects.requireNonNull(old.value))),
+                        old.createRevision,
+                        revision,
+                        old.version + 1,
+                        amend.lifetime().map(this::expiresAt).orElse(old.expiresAt()),
+                        amend.lifetime().isPresent() ? Writes.lease(amend) : old.lease(),
+                        writer.behind(chain)));
+        return new Written(Outcome.DONE, revision, shown(amend.returnsPrevious(), key, old));
+    }
+
+    private Deleted delete(Delete delete) {
+        Chain chain = state.entries.get(delete.key());
+        Version old = alive(chain);
+        Optional<Entry> previous = shown(delete.returnsPrevious(), delete.key(), old);
+        Outcome outcome = ConditionEvaluator.judge(delete.condition(), old);
+        if (chain == null || old == null) {
+            return new Deleted(Outcome.NOT_FOUND, state.progress.revision(), previous);
+        }
+        if (outcome != Outcome.DONE) {
+            return new Deleted(outcome, state.progress.revision(), previous);
+        }
+        long revision = writer.revision();
+        writer.remove(chain, false);
+        return new Deleted(Outcome.DONE, revision, previous);
+    }
+
+    private Touched touch(Touch touch) {
+        StoredKey key = StoredKey.of(touch.key());
+        Chain chain = state.entries.get(key);
+        Version old = alive(chain);
+        if (chain == null || old == null) {
+            return new Touched(Outcome.NOT_FOUND, state.progress.revision());
+        }
+        long revision = writer.revision();
+        writer.write(
+                key,
+                chain,
+                old.touched(
+                        revision,
+                        state.progress.deadline(touch.ttl().toMillis()),
+                        writer.behind(chain)));
+        return new Touched(Outcome.DONE, revision);
+    }
+}

@@ -1,0 +1,152 @@
+package concord.core.machine;
+
+import concord.core.CountedRange;
+import concord.core.DeleteRange;
+import concord.core.DeletedRange;
+import concord.core.Entry;
+import concord.core.Get;
+import concord.core.Got;
+import concord.core.Key;
+import concord.core.Mutation;
+import concord.core.Operation;
+import concord.core.Range;
+import concord.core.Result;
+import concord.core.Txn;
+import concord.core.command.Command;
+import concord.core.command.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Applies transactions.
+final class TxnInterpreter {
+
+    /// Reading at this revision includes the transaction's own writes.
+    private static final long LATEST = Long.MAX_VALUE;
+
+    private final State state;
+    private final Writer writer;
+    private final KeyInterpreter keys;
+
+    TxnInterpreter(State state, KeyInterpreter keys) {
+        this.state = state;
+        this.writer = state.writer;
+        this.keys = keys;
+    }
+
+    /// Applies a transaction, unless its idempotency key already has a result.
+    Reply once(Txn txn, Command command) {
+        if (txn.idempotencyKey().isEmpty() || txn.onlyReads()) {
+            return transact(txn); // what only reads may be read again, and is not worth its room
+        }
+        String key = txn.idempotencyKey().get();
+        Reply answered = state.answers.find(key, command);
+        if (answered != null) {
+            return answered;
+        }
+        Reply reply = transact(txn);
+        if (!(reply instanceof Reply.Failure)) { // which has left no trace
+            state.answers.add(key, command, reply, state.progress.time());
+        }
+        return reply;
+    }
+
+    private Reply transact(Txn txn) {
+        endExpiredLeases(txn);
+        Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time());
+        List<Operation> steps = branch.steps();
+        List<Chain> written = new ArrayList<>();
+        for (Operation step : steps) {
+            Reply failure =
+                    step instanceof CountedRange(Range range)
+                            ? unreadable(range)
+                            : keys.missingLease(step);
+            if (failure != null) {
+                return failure;
+            }
+            if (step instanceof Mutation<?> mutation
+                    && state.entries.get(mutation.key()) instanceof Chain chain) {
+                written.add(chain);
+            }
+        }
+        state.expiry.expireIfDue(written);
+        List<Result> results = new ArrayList<>(steps.size());
+        ResponseBudget room = new ResponseBudget();
+        for (Operation step : steps) {
+            Reply missing = keys.missingKey(step);
+            if (missing != null) {
+                return rolledBack(missing);
+            }
+            results.add(execute(step, room));
+            if (room.isOver()) {
+                return rolledBack(ResponseBudget.refusal());
+            }
+        }
+        return keys.committed(
+                new Reply.ToTransact(branch.result(results.iterator(), writer.next())));
+    }
+
+    private Reply rolledBack(Reply failure) {
+        writer.rollback();
+        return failure;
+    }
+
+    /// Keeps compares from seeing the keys of a lease that has expired but is still stored.
+    private void endExpiredLeases(Operation operation) {
+        if (operation instanceof Txn txn && state.leases.due(state.progress.time()) != null) {
+            txn.compares().forEach(it -> alive(it.range()).forEach(state.expiry::endLeaseIfOver));
+            txn.success().forEach(this::endExpiredLeases);
+            txn.failure().forEach(this::endExpiredLeases);
+        }
+    }
+
+    private Reply.@Nullable Failure unreadable(Range range) {
+        long newest = state.progress.revision();
+        return state.history.unreadable(range.revision().orElse(newest), newest);
+    }
+
+    private Result execute(Operation step, ResponseBudget room) {
+        return switch (step) {
+            case Mutation<?> mutation -> {
+                Mutation.Effect effect = keys.mutate(mutation);
+                room.take(effect.previous());
+                yield effect;
+            }
+            case DeleteRange delete -> delete(delete, room);
+            case Get(Key key) -> {
+                Got got = new Got(Optional.ofNullable(scan(Range.closed(key, key)).next()));
+                room.take(got.entry());
+                yield got;
+            }
+            case Range range -> scan(range).page(state.progress.revision(), room::take);
+            case CountedRange(Range range) -> scan(range).counted(writer.next(), room::take);
+            case Txn _ -> throw new IllegalArgumentException("a transaction is not a single step");
+        };
+    }
+
+    private DeletedRange delete(DeleteRange delete, ResponseBudget room) {
+        List<Entry> previous =
+                delete.returnsPrevious()
+                        ? scan(delete.range()).counted(0, room::take).entries()
+                        : List.of();
+        List<Chain> chains = alive(delete.range());
+        chains.forEach(chain -> writer.remove(chain, false));
+        return new DeletedRange(chains.size(), writer.next(), previous);
+    }
+
+    private List<Chain> alive(Range range) {
+        List<Chain> chains = new ArrayList<>();
+        scan(range).chains().forEachRemaining(chains::add);
+        return chains;
+    }
+
+    private Scan scan(Range range) {
+        long revision = range.revision().orElse(LATEST);
+        long time =
+                revision < state.progress.revision()
+                        ? state.history.timeOf(revision)
+                        : state.progress.time();
+        return new Scan(state.entries, range, revision, time);
+    }
+}
