@@ -16,7 +16,8 @@
 
   <properties>
     <!-- Guava, which gRPC's signatures have in them, has annotations of Error Prone's on it. -->
-    <compiler.lint>all,-classfile</compiler.lint>
+    <!-- Packages are exported only to concord.etcd, which requires their libraries itself. -->
+    <compiler.lint>all,-classfile,-exports</compiler.lint>
     <!-- The tests speak HTTP with the JDK's client and read the log; the server needs neither. -->
     <test.modules>java.net.http,java.logging</test.modules>
     <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow --add-modules ${test.modules} --add-reads concord.web=${test.modules} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>

@@ -2,11 +2,13 @@ import org.jspecify.annotations.NullMarked;
 
 /// Serves a store over HTTP and gRPC on one port.
 ///
-/// Nothing is exported. A launcher finds the server as an [concord.core.spi.EndpointProvider].
+/// Only `concord.etcd` sees the transport. A launcher finds the server as an
+/// [concord.core.spi.EndpointProvider].
 ///
 /// @uses concord.core.spi.ConsoleProvider the files of the web console, if it is linked
 /// @provides concord.core.spi.EndpointProvider the server, with `http.host` and `http.port`
 @NullMarked
+@SuppressWarnings("module") // concord.etcd is compiled later
 module concord.web {
     requires com.fasterxml.jackson.core; // requests are parsed and answers written as streams
     requires com.fasterxml.jackson.databind; // queries and conditions are its trees
@@ -28,6 +30,13 @@ module concord.web {
     requires io.helidon.webserver; // the server: a virtual thread per connection
     requires io.helidon.webserver.http2; // HTTP/2, on which calls are streams
     requires static org.jspecify; // null contracts, checked at compile time only
+
+    exports concord.web to
+            concord.etcd;
+    exports concord.web.grpc.wire to
+            concord.etcd;
+    exports concord.web.http to
+            concord.etcd;
 
     uses concord.core.spi.ConsoleProvider;
 

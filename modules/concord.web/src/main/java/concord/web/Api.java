@@ -51,6 +51,12 @@ final class Api {
                 .map(route -> route.behind(authenticator(concord)));
     }
 
+    /// The observers' pages alone, for another listener.
+    static Stream<Route> operatorRoutes(Concord concord) {
+        return new OperatorRoutes(concord)
+                .routes().stream().map(route -> route.behind(authenticator(concord)));
+    }
+
     private static Authenticator authenticator(Concord concord) {
         return (request, trace) ->
                 concord.admit(

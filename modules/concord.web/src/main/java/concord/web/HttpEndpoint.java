@@ -28,9 +28,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// One listener for HTTP and gRPC, with its limits, routes and methods.
-final class HttpEndpoint implements Endpoint {
+public final class HttpEndpoint implements Endpoint {
 
     /// Room for the JSON around the largest value.
     static final int ENVELOPE_BYTES = 64 << 10;
@@ -85,11 +86,52 @@ final class HttpEndpoint implements Endpoint {
     static HttpEndpoint start(Settings settings, Concord concord) {
         return start(
                 settings,
-                Api.routes(concord),
-                GrpcServices.methods(concord),
-                concord.requests(),
-                PATIENCE,
-                concord::heldBytes);
+                address(settings),
+                ListenerTls.HTTP,
+                new Served(
+                        Api.routes(concord),
+                        GrpcServices.methods(concord),
+                        concord.requests(),
+                        concord::heldBytes),
+                PATIENCE);
+    }
+
+    /// Starts to serve another protocol on a port of its own, together with the observers' pages
+    /// and gRPC health checks.
+    ///
+    /// @param tls the port's TLS settings; if none is set, those of the HTTP port apply
+    /// @throws ConcordException.OpenFailed when it cannot listen
+    public static Endpoint start(
+            Settings settings,
+            Concord concord,
+            ListenAddress address,
+            ListenerTls tls,
+            List<Route> routes,
+            List<Method<?, ?>> calls) {
+        var served =
+                new Served(
+                        Stream.concat(routes.stream(), Api.operatorRoutes(concord)).toList(),
+                        Stream.concat(calls.stream(), GrpcServices.health(concord).stream())
+                                .toList(),
+                        concord.requests(),
+                        concord::heldBytes);
+        return start(settings, address, tls, served, PATIENCE);
+    }
+
+    /// The content of a listener.
+    ///
+    /// @param storeBytes the memory of the store, which connections cannot use
+    private record Served(
+            List<Route> routes,
+            List<Method<?, ?>> calls,
+            RequestObserver observer,
+            LongSupplier storeBytes) {}
+
+    private static ListenAddress address(Settings settings) {
+        return new ListenAddress(
+                "http",
+                settings.get(HttpEndpointProvider.HOST),
+                settings.get(HttpEndpointProvider.PORT));
     }
 
     /// Starts to serve these routes.
@@ -115,19 +157,23 @@ final class HttpEndpoint implements Endpoint {
             List<Method<?, ?>> calls,
             RequestObserver observer,
             Patience patience) {
-        return start(settings, table, calls, observer, patience, () -> 0);
+        return start(
+                settings,
+                address(settings),
+                ListenerTls.HTTP,
+                new Served(table, calls, observer, () -> 0),
+                patience);
     }
 
     private static HttpEndpoint start(
             Settings settings,
-            List<Route> table,
-            List<Method<?, ?>> calls,
-            RequestObserver observer,
-            Patience patience,
-            LongSupplier storeBytes) {
-        Optional<Tls> tls = ListenerTls.of(settings);
-        String host = settings.get(HttpEndpointProvider.HOST);
-        InetSocketAddress listen = ListenAddress.of(host, settings.get(HttpEndpointProvider.PORT));
+            ListenAddress address,
+            ListenerTls ownTls,
+            Served served,
+            Patience patience) {
+        Optional<Tls> tls = ownTls.of(settings).or(() -> ListenerTls.HTTP.of(settings));
+        InetSocketAddress listen = address.checked();
+        RequestObserver observer = served.observer();
         long bodyMaxBytes = settings.get(Settings.VALUE_MAX_BYTES) + ENVELOPE_BYTES;
         var unrouted = new UnroutedFailures(bodyMaxBytes);
         var room =
@@ -135,7 +181,9 @@ final class HttpEndpoint implements Endpoint {
                         Math.max(
                                 settings.get(HttpEndpointProvider.REQUESTS_MAX_BYTES),
                                 bodyMaxBytes));
-        var routes = new Routes(table, unrouted, observer, room, bodyMaxBytes, patience.body());
+        var routes =
+                new Routes(
+                        served.routes(), unrouted, observer, room, bodyMaxBytes, patience.body());
         leaveDeserializationAlone();
         int connectionsMax =
                 ConnectionLimiter.limit(
@@ -147,7 +195,8 @@ final class HttpEndpoint implements Endpoint {
         // TLS.
         config.useNio(tls.isPresent());
         GrpcConnections grpc =
-                new GrpcConnections(http2(), calls, bodyMaxBytes, patience.body(), observer, room);
+                new GrpcConnections(
+                        http2(), served.calls(), bodyMaxBytes, patience.body(), observer, room);
         WebServer server =
                 config.maxPayloadSize(-1) // checked per route, because some have no limit
                         .addConnectionSelector(
@@ -155,17 +204,18 @@ final class HttpEndpoint implements Endpoint {
                                         http1(patience, bodyMaxBytes),
                                         grpc,
                                         new ConnectionLimiter(
-                                                connectionsMax, tls.isPresent(), storeBytes)))
+                                                connectionsMax,
+                                                tls.isPresent(),
+                                                served.storeBytes())))
                         .directHandlers(unrouted.handlers())
                         .routing(HttpRouting.builder().any(routes::handle))
                         .build()
                         .start();
         if (!server.isRunning()) {
             // Helidon has logged the cause; the address was free a moment ago.
-            throw ListenAddress.refused(
-                    listen, "another process took the port during startup", null);
+            throw address.refused("another process took the port during startup", null);
         }
-        return new HttpEndpoint(server, routes, grpc, room, host);
+        return new HttpEndpoint(server, routes, grpc, room, address.host());
     }
 
     private static WebServerConfig.Builder config(

@@ -11,6 +11,13 @@ import java.util.stream.Stream;
 /// Provides the HTTP server and its settings.
 public final class HttpEndpointProvider implements EndpointProvider {
 
+    /// `http.enabled`: whether to listen at all.
+    static final Setting<Boolean> ENABLED =
+            Setting.flag(
+                    "http.enabled",
+                    true,
+                    "Whether the server opens http.port, which the commands and the console use.");
+
     /// `http.host`: where to listen.
     static final Setting<String> HOST =
             Setting.text(
@@ -50,7 +57,7 @@ public final class HttpEndpointProvider implements EndpointProvider {
                     6,
                     1L << 20,
                     64L << 30,
-                    "The memory limit for all HTTP and gRPC requests together."
+                    "The memory limit for all HTTP and gRPC requests on one listener."
                             + " Further requests are refused as OVERLOADED. One request of the"
                             + " maximum size always fits.");
 
@@ -60,9 +67,14 @@ public final class HttpEndpointProvider implements EndpointProvider {
     @Override
     public List<Setting<?>> settings() {
         return Stream.concat(
-                        Stream.of(HOST, PORT, CONNECTIONS_MAX, REQUESTS_MAX_BYTES),
-                        ListenerTls.SETTINGS.stream())
+                        Stream.of(ENABLED, HOST, PORT, CONNECTIONS_MAX, REQUESTS_MAX_BYTES),
+                        ListenerTls.HTTP.settings().stream())
                 .toList();
+    }
+
+    @Override
+    public boolean isEnabled(Settings settings) {
+        return settings.get(ENABLED);
     }
 
     @Override

@@ -9,7 +9,6 @@ import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Outcome;
 import concord.core.Put;
-import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Touch;
 import concord.core.Touched;
@@ -58,11 +57,9 @@ final class KeyRoutes {
             JsonFields.names(ConditionFields.NAMES, Set.of(TTL, LEASE));
 
     private final Stores stores;
-    private final boolean isOpen;
 
     KeyRoutes(Concord concord) {
         this.stores = new Stores(concord);
-        this.isOpen = !concord.settings().get(Settings.AUTH_ENABLED);
     }
 
     List<Route> routes() {
@@ -165,8 +162,8 @@ final class KeyRoutes {
                 raw
                         ? bytes(exchange, entry)
                         : isTold(entry) && Conditions.isKnown(exchange, etag)
-                                ? kept(Answer.notModified())
-                                : kept(json(exchange, entry));
+                                ? kept(exchange, Answer.notModified())
+                                : kept(exchange, json(exchange, entry));
         return answer.with(HeaderValues.create(HeaderNames.ETAG, etag)).with(BY_ACCEPT);
     }
 
@@ -179,8 +176,8 @@ final class KeyRoutes {
 
     /// Authenticated responses are never cached, not even privately. Conditional requests still
     /// work.
-    private Answer kept(Answer answer) {
-        return isOpen ? answer.with(TO_BE_ASKED_FOR) : answer;
+    private static Answer kept(Exchange exchange, Answer answer) {
+        return exchange.access().token().isEmpty() ? answer.with(TO_BE_ASKED_FOR) : answer;
     }
 
     /// Whether the revision identifies the entry's JSON. A touch detaches a key from its lease and

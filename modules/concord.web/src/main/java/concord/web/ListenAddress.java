@@ -9,47 +9,52 @@ import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the listen address before Helidon binds to it, because Helidon only logs the cause of a
-/// failure.
-final class ListenAddress {
-
-    private ListenAddress() {}
+/// The address of a listener. It is checked before Helidon binds to it, because Helidon only logs
+/// the cause of a failure.
+///
+/// @param prefix the start of the names of its `host` and `port` settings, for messages
+/// @param host a name or an IP address
+/// @param port the port, or 0 for any
+public record ListenAddress(String prefix, String host, int port) {
 
     /// Resolves the address and checks that it is free.
     ///
     /// @throws ConcordException.OpenFailed if it is in use or not local
-    static InetSocketAddress of(String host, int port) {
-        InetSocketAddress address = new InetSocketAddress(resolve(host), port);
+    InetSocketAddress checked() {
+        InetSocketAddress address = new InetSocketAddress(resolve(), port);
         try (ServerSocketChannel trial = ServerSocketChannel.open()) {
             trial.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);
             return address;
         } catch (IOException e) {
-            throw refused(address, String.valueOf(e.getMessage()), e);
+            throw refused(String.valueOf(e.getMessage()), e);
         }
     }
 
     /// Returns the exception for a failed bind.
-    static ConcordException.OpenFailed refused(
-            InetSocketAddress address, String why, @Nullable IOException cause) {
-        String host = address.getHostString();
+    ConcordException.OpenFailed refused(String why, @Nullable IOException cause) {
+
         return new ConcordException.OpenFailed(
                 "cannot listen on "
                         + (host.contains(":") ? "[" + host + "]" : host)
                         + ":"
-                        + address.getPort()
+                        + port
                         + ": "
                         + why
-                        + ". Stop the process using that port, set http.port to another port (0"
-                        + " picks a free one), or set http.host to another address of this machine",
+                        + ". Stop the process using that port, set "
+                        + prefix
+                        + ".port to another port (0 picks a free one), or set "
+                        + prefix
+                        + ".host to another address of this machine",
                 cause);
     }
 
-    private static InetAddress resolve(String host) {
+    private InetAddress resolve() {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
             throw new ConcordException.OpenFailed(
-                    "http.host is '"
+                    prefix
+                            + ".host is '"
                             + host
                             + "', which cannot be resolved. Set it to a name or an IP address of"
                             + " this machine, or to 0.0.0.0 for all interfaces",

@@ -14,39 +14,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLParameters;
 
-/// Configures TLS on the listener from `tls.cert`, `tls.key`, `tls.client-ca` and
-/// `tls.client-auth`.
+/// Configures TLS on a listener from its settings `cert`, `key`, `client-ca` and `client-auth`.
 ///
 /// Allows TLS 1.2 and 1.3, and only cipher suites with forward secrecy and authenticated
 /// encryption.
-final class ListenerTls {
+public final class ListenerTls {
 
-    private static final Setting<Path> CERT =
-            Setting.optionalPath(
-                    "tls.cert",
-                    "Certificate of the HTTP server (PEM), followed by any intermediate"
-                            + " certificates. With this and tls.key set, the server accepts only"
-                            + " TLS.");
-
-    private static final Setting<Path> KEY =
-            Setting.optionalPath("tls.key", "Unencrypted private key of tls.cert (PEM).");
-
-    private static final Setting<Path> CLIENT_CA =
-            Setting.optionalPath(
-                    "tls.client-ca",
-                    "CA certificates (PEM) used to verify HTTP client certificates.");
-
-    private static final Setting<String> CLIENT_AUTH =
-            Setting.text(
-                    "tls.client-auth",
-                    "",
-                    Pattern.compile("(?:none|optional|required)?"),
-                    "one of none, optional, required; if empty, required when tls.client-ca is set"
-                            + " and none otherwise",
-                    "Whether a certificate is requested or required from HTTP clients.");
-
-    /// The TLS settings of the listener.
-    static final List<Setting<?>> SETTINGS = List.of(CERT, KEY, CLIENT_CA, CLIENT_AUTH);
+    /// The settings of the HTTP port.
+    static final ListenerTls HTTP = new ListenerTls("tls", "HTTP");
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
@@ -62,7 +37,49 @@ final class ListenerTls {
         "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
     };
 
-    private ListenerTls() {}
+    private final String prefix;
+    private final Setting<Path> cert;
+    private final Setting<Path> key;
+    private final Setting<Path> clientCa;
+    private final Setting<String> clientAuthMode;
+
+    /// @param prefix the start of the settings' names, such as `tls`
+    /// @param protocol names the server in their descriptions
+    public ListenerTls(String prefix, String protocol) {
+        this.prefix = prefix;
+        this.cert =
+                Setting.optionalPath(
+                        prefix + ".cert",
+                        "Certificate of the "
+                                + protocol
+                                + " server (PEM), followed by any intermediate certificates."
+                                + " With this and "
+                                + prefix
+                                + ".key set, the server accepts only TLS.");
+        this.key =
+                Setting.optionalPath(
+                        prefix + ".key", "Unencrypted private key of " + cert + " (PEM).");
+        this.clientCa =
+                Setting.optionalPath(
+                        prefix + ".client-ca",
+                        "CA certificates (PEM) used to verify %s client certificates."
+                                .formatted(protocol));
+        this.clientAuthMode =
+                Setting.text(
+                        prefix + ".client-auth",
+                        "",
+                        Pattern.compile("(?:none|optional|required)?"),
+                        "one of none, optional, required; if empty, required when "
+                                + clientCa
+                                + " is set and none otherwise",
+                        "Whether a certificate is requested or required from %s clients."
+                                .formatted(protocol));
+    }
+
+    /// Returns the four settings.
+    public List<Setting<?>> settings() {
+        return List.of(cert, key, clientCa, clientAuthMode);
+    }
 
     /// Builds the TLS configuration.
     ///
@@ -70,7 +87,7 @@ final class ListenerTls {
     /// @throws ConcordException.InvalidRequest if the settings are inconsistent
     /// @throws ConcordException.OpenFailed if a file is unusable; the message names the file and a
     ///   fix
-    static Optional<Tls> of(Settings settings) {
+    Optional<Tls> of(Settings settings) {
         return files(settings).map(files -> tls(files, clientAuth(settings)));
     }
 
@@ -89,49 +106,50 @@ final class ListenerTls {
     }
 
     /// Returns the configured files, after checking the settings for consistency.
-    private static Optional<TlsFiles> files(Settings settings) {
-        boolean hasCert = isSet(settings, CERT);
-        if (hasCert != isSet(settings, KEY)) {
+    private Optional<TlsFiles> files(Settings settings) {
+        boolean hasCert = isSet(settings, cert);
+        if (hasCert != isSet(settings, key)) {
             throw new ConcordException.InvalidRequest(
                     "%s is set and %s is not; set both for TLS, or neither"
-                            .formatted(hasCert ? CERT : KEY, hasCert ? KEY : CERT));
+                            .formatted(hasCert ? cert : key, hasCert ? key : cert));
         }
         String clientAuth = clientAuth(settings);
         if (!hasCert) {
-            if (isSet(settings, CLIENT_CA) || !clientAuth.equals("none")) {
+            if (isSet(settings, clientCa) || !clientAuth.equals("none")) {
                 throw new ConcordException.InvalidRequest(
                         "%s is set and %s and %s are not; client certificates require a"
                                         .formatted(
-                                                isSet(settings, CLIENT_CA)
-                                                        ? CLIENT_CA
-                                                        : CLIENT_AUTH,
-                                                CERT,
-                                                KEY)
+                                                isSet(settings, clientCa)
+                                                        ? clientCa
+                                                        : clientAuthMode,
+                                                cert,
+                                                key)
                                 + " server certificate; set those two as well, or none");
             }
             return Optional.empty();
         }
-        if (!clientAuth.equals("none") && !isSet(settings, CLIENT_CA)) {
+        if (!clientAuth.equals("none") && !isSet(settings, clientCa)) {
             throw new ConcordException.InvalidRequest(
-                    "tls.client-auth is '%s' and tls.client-ca is not set; set it to the"
-                                    .formatted(clientAuth)
-                            + " CA certificate (PEM) that signs client certificates, or set"
-                            + " tls.client-auth to none");
+                    "%s is '%s' and %s is not set; set it to the"
+                                    .formatted(clientAuthMode, clientAuth, clientCa)
+                            + " CA certificate (PEM) that signs client certificates, or set "
+                            + clientAuthMode
+                            + " to none");
         }
         Optional<TlsFile> authority =
                 clientAuth.equals("none")
                         ? Optional.empty()
-                        : Optional.of(file(settings, CLIENT_CA));
+                        : Optional.of(file(settings, clientCa));
         return Optional.of(
-                new TlsFiles("tls", file(settings, CERT), file(settings, KEY), authority, false));
+                new TlsFiles(prefix, file(settings, cert), file(settings, key), authority, false));
     }
 
-    private static String clientAuth(Settings settings) {
-        String set = settings.get(CLIENT_AUTH);
+    private String clientAuth(Settings settings) {
+        String set = settings.get(clientAuthMode);
         if (!set.isEmpty()) {
             return set;
         }
-        return isSet(settings, CLIENT_CA) ? "required" : "none";
+        return isSet(settings, clientCa) ? "required" : "none";
     }
 
     private static boolean isSet(Settings settings, Setting<Path> setting) {

@@ -17,6 +17,7 @@ import io.grpc.health.v1.HealthProto;
 import io.grpc.reflection.v1.ServerReflectionProto;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +46,11 @@ public final class GrpcServices {
     private static final int WATCHES_MAX = ConnectionLimiter.limit(Integer.MAX_VALUE, false) / 2;
 
     private GrpcServices() {}
+
+    /// Returns the health service alone, for another listener.
+    public static List<Method<?, ?>> health(Concord concord) {
+        return new HealthService(concord, Set.of()).methods();
+    }
 
     /// Returns the methods of all services for a member.
     public static List<Method<?, ?>> methods(Concord concord) {

@@ -160,6 +160,11 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 status, with(headers, JSON), new Body.Whole(JsonOutput.write(envelope), true));
     }
 
+    /// Returns a copy with another status.
+    public Answer withStatus(int code) {
+        return new Answer(Status.create(code), headers, body);
+    }
+
     /// Returns a copy with this header added or replaced.
     public Answer with(Header header) {
         return new Answer(status, with(headers, header), body);

@@ -76,6 +76,16 @@ public final class Exchange {
         }
     }
 
+    /// Returns the underlying request.
+    public ServerRequest request() {
+        return request;
+    }
+
+    /// Returns the memory reservation of the response.
+    public MemoryBudget.Share responseRoom() {
+        return held;
+    }
+
     /// Returns the query parameters.
     public QueryParameters query() {
         return query;

@@ -67,6 +67,11 @@ public final class MemoryBudget {
             }
         }
 
+        /// Returns another, empty share of the same budget.
+        public Share sibling() {
+            return new Share();
+        }
+
         synchronized boolean isEmpty() {
             return bytes == 0;
         }

@@ -21,8 +21,13 @@ public record Route(
     /// The prefix of all API paths. Operator pages are outside it.
     public static final String PREFIX = "/api/v1";
 
-    /// The prefix of the health check paths.
-    static final String HEALTH = PREFIX + "/health";
+    /// Whether a path is that of a health check, of Concord's API or of etcd's.
+    static boolean isHealth(String path) {
+        return path.startsWith(PREFIX + "/health")
+                || path.equals("/health")
+                || path.equals("/livez")
+                || path.equals("/readyz");
+    }
 
     /// Creates a `GET` route.
     ///
@@ -52,11 +57,19 @@ public record Route(
         return of(Method.DELETE, path, handler, parameters);
     }
 
-    /// Creates a route outside the API.
+    /// Creates a `POST` route outside the API.
     ///
     /// @param path the full path
-    public static Route page(String path, Handler handler) {
-        return new Route(Method.GET, PathTemplate.of(path), Set.of(), handler, Optional.empty());
+    public static Route action(String path, Handler handler) {
+        return new Route(Method.POST, PathTemplate.of(path), Set.of(), handler, Optional.empty());
+    }
+
+    /// Creates a `GET` route outside the API.
+    ///
+    /// @param path the full path
+    public static Route page(String path, Handler handler, String... parameters) {
+        return new Route(
+                Method.GET, PathTemplate.of(path), Set.of(parameters), handler, Optional.empty());
     }
 
     private static Route of(Method method, String path, Handler handler, String... parameters) {

@@ -279,7 +279,7 @@ public final class Routes {
         HttpPrologue prologue = request.prologue();
         int exceeded = ConnectionLimiter.exceeded();
         boolean isAlwaysServed =
-                prologue.method().equals(Method.DELETE) || path(prologue).startsWith(Route.HEALTH);
+                prologue.method().equals(Method.DELETE) || Route.isHealth(path(prologue));
         if (exceeded > 0 && !isAlwaysServed) {
             return refusal(
                     UNKNOWN, new ConcordException.Unavailable(ConnectionLimiter.refusal(exceeded)));

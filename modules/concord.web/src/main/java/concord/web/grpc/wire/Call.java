@@ -5,9 +5,13 @@ import concord.core.spi.Arrival;
 import concord.core.spi.CurrentRequest;
 import concord.core.spi.RequestObserver.Observation;
 import concord.web.http.Credentials;
+import concord.web.http.Exchange;
 import concord.web.http.MemoryBudget;
 import io.grpc.Status;
+import io.helidon.common.socket.PeerInfo;
+import io.helidon.http.HeaderName;
 import io.helidon.http.Headers;
+import java.security.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,7 @@ public final class Call {
 
     private final Headers headers;
     private final CurrentRequest request;
+    private final PeerInfo peer;
     private final Arrival arrival;
     private final Observation observation;
     private final MemoryBudget.Share room;
@@ -40,16 +45,50 @@ public final class Call {
     Call(
             Headers headers,
             CurrentRequest request,
-            Arrival arrival,
+            Arrival.Entrance entrance,
+            PeerInfo peer,
             Observation observation,
             MemoryBudget.Share room,
             Optional<Duration> timeout) {
         this.headers = headers;
         this.request = request;
-        this.arrival = arrival;
+        this.peer = peer;
+        this.arrival = Arrival.from(entrance, peer.address(), request.trace());
         this.observation = observation;
         this.room = room;
         this.deadlineNanos = timeout.map(it -> System.nanoTime() + nanos(it)).orElse(null);
+    }
+
+    /// Creates a call for an HTTP request that is transcoded to a method.
+    public static Call of(Exchange exchange) {
+        return new Call(
+                exchange.request().headers(),
+                CurrentRequest.get(),
+                Arrival.Entrance.HTTP,
+                exchange.request().remotePeer(),
+                Observation.NONE,
+                exchange.responseRoom(),
+                Optional.empty());
+    }
+
+    /// Returns a value of the call's metadata.
+    public Optional<String> metadata(HeaderName name) {
+        return headers.first(name);
+    }
+
+    /// Returns the subject of the verified client certificate, if any.
+    public Optional<String> clientSubject() {
+        return peer.tlsPrincipal().map(Principal::getName);
+    }
+
+    /// Aborts the call on behalf of its client.
+    public void cancel() {
+        end(cancelled());
+    }
+
+    /// Returns a separate reservation for queued requests.
+    MemoryBudget.Share queueRoom() {
+        return room.sibling();
     }
 
     private static long nanos(Duration duration) {

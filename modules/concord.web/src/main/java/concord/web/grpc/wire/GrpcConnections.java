@@ -224,7 +224,8 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                         new Call(
                                 headers.httpHeaders(),
                                 new CurrentRequest(requestId, trace),
-                                Arrival.from(Arrival.Entrance.GRPC, remote, trace),
+                                Arrival.Entrance.GRPC,
+                                context.remotePeer(),
                                 seen,
                                 share,
                                 timeout),

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// Runs a call on an HTTP/2 stream: receives its messages, invokes the method and sends the status.
 ///
 /// Messages are received and handled on the stream's thread. Resets, window updates and connection
-/// loss arrive on the connection's thread, and the deadline on a third.
+/// loss arrive on the connection's thread, and the deadline on a third. A duplex handler has a
+/// thread of its own, and is the only sender while it runs.
 final class GrpcStream implements LiveStream {
 
     private static final System.Logger LOG = System.getLogger("concord.web");
     private static final int PREFIX_BYTES = 5;
     private static final long NOTHING = Long.MAX_VALUE;
+    private static final Refusal INTERNAL = Refusal.internal();
 
     private final Method<?, ?> method;
     private final Call call;
@@ -43,7 +45,14 @@ final class GrpcStream implements LiveStream {
     /// The response, if the server does not stream.
     private byte @Nullable [] response;
 
-    private boolean running;
+    /// The requests and the handler's thread, if the method is duplex.
+    private @Nullable Inbox<?> inbox;
+
+    private @Nullable Thread duplex;
+
+    /// The number of threads that are working for the call.
+    private int running;
+
     private boolean finished;
     private volatile boolean heardAll;
     private volatile boolean gone;
@@ -76,6 +85,33 @@ final class GrpcStream implements LiveStream {
         }
         if (method.serverStreams()) {
             call.watchDeadline(this::finishUnlessRunning);
+        }
+        if (method.isDuplex() && begins()) {
+            startDuplex(method);
+        }
+    }
+
+    private <Q extends MessageLite> void startDuplex(Method<Q, ?> typed) {
+        Inbox<Q> requests = typed.inbox(call);
+        inbox = requests;
+        duplex =
+                Thread.startVirtualThread(() ->
+                        work(() -> {
+                            try (requests) {
+                                typed.serve(call, requests, this::send);
+                            }
+                            succeed();
+                        }));
+    }
+
+    /// Helidon releases a stream only on the stream's thread, so that thread outlasts the handler.
+    private void awaitDuplex() {
+        try {
+            if (duplex != null) {
+                duplex.join();
+            }
+        } catch (InterruptedException e) {
+            lose();
         }
     }
 
@@ -156,21 +192,27 @@ final class GrpcStream implements LiveStream {
     public void data(Http2FrameHeader header, BufferData data) {
         boolean last = header.flags(Http2FrameTypes.DATA).endOfStream();
         if (begins()) {
-            Refusal refusal = null;
-            try {
-                refusal = call.request().during(() -> answer(data, last));
-            } finally {
-                ends(refusal); // even when out of memory, so that it is released
-            }
+            work(() -> receive(data, last));
         }
         if (last) {
             heardAll = true;
+            awaitDuplex();
         }
     }
 
     private synchronized boolean begins() {
-        running = !finished;
-        return running;
+        running += finished ? 0 : 1;
+        return !finished;
+    }
+
+    /// Runs a step that [#begins] has admitted.
+    private void work(Runnable step) {
+        Refusal refusal = INTERNAL;
+        try {
+            refusal = call.request().during(() -> attempt(step));
+        } finally {
+            ends(refusal); // even when out of memory, so that it is released
+        }
     }
 
     @Override
@@ -179,22 +221,25 @@ final class GrpcStream implements LiveStream {
     }
 
     /// Consumes received data and handles any complete messages.
-    ///
-    /// @return the failure, or null if the call continues or has succeeded
-    private @Nullable Refusal answer(BufferData data, boolean last) {
-        try {
-            for (byte[] it = deframer.next(data); it != null; it = deframer.next(data)) {
-                if (method.clientStreams()) {
-                    messageDeadlineNanos = NOTHING;
-                }
-                take(it);
-            }
-            if (last) {
+    private void receive(BufferData data, boolean last) {
+        for (byte[] it = deframer.next(data); it != null; it = deframer.next(data)) {
+            if (method.clientStreams()) {
                 messageDeadlineNanos = NOTHING;
-                end();
-            } else if (deframer.isWithin()) {
-                awaitMessage();
             }
+            take(it);
+        }
+        if (last) {
+            messageDeadlineNanos = NOTHING;
+            end();
+        } else if (deframer.isWithin()) {
+            awaitMessage();
+        }
+    }
+
+    /// @return the failure, or null if the call continues or has succeeded
+    private @Nullable Refusal attempt(Runnable step) {
+        try {
+            step.run();
             return call.end();
         } catch (ConnectionLostException e) {
             gone = true;
@@ -217,7 +262,7 @@ final class GrpcStream implements LiveStream {
             }
             default -> {
                 logBug(e);
-                yield Refusal.internal();
+                yield INTERNAL;
             }
         };
     }
@@ -234,7 +279,10 @@ final class GrpcStream implements LiveStream {
     }
 
     private void take(byte[] message) {
-        if (method.clientStreams()) {
+        if (inbox != null) {
+            deframer.letGo();
+            inbox.add(message);
+        } else if (method.clientStreams()) {
             run(message);
             deframer.letGo();
         } else if (request != null) {
@@ -248,12 +296,20 @@ final class GrpcStream implements LiveStream {
         if (deframer.isWithin()) {
             throw protocol("the request ends in the middle of a message").exception();
         }
+        if (inbox != null) {
+            inbox.finish();
+            return;
+        }
         if (!method.clientStreams()) {
             if (request == null) {
                 throw protocol("the request has no message").exception();
             }
             run(request);
         }
+        succeed();
+    }
+
+    private void succeed() {
         call.check();
         if (response == null && !method.serverStreams()) {
             throw protocol("the request ends before it is complete").exception();
@@ -301,9 +357,12 @@ final class GrpcStream implements LiveStream {
 
     private void ends(@Nullable Refusal refusal) {
         synchronized (this) {
-            running = false;
+            running--;
         }
-        if (refusal != null) {
+        if (refusal != null && method.isDuplex()) {
+            call.end(refusal);
+            finishUnlessRunning();
+        } else if (refusal != null) {
             refuse(refusal);
         } else if (call.end() != null) {
             finishUnlessRunning(); // a concurrent abort left this to the handler
@@ -324,7 +383,7 @@ final class GrpcStream implements LiveStream {
     /// must not run on a shared thread.
     private void finishUnlessRunning() {
         synchronized (this) {
-            if (running) {
+            if (running > 0) {
                 return;
             }
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import concord.core.ErrorCode;
 import io.grpc.MethodDescriptor;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -19,15 +20,31 @@ import java.util.function.Consumer;
 public record Method<Q extends MessageLite, R extends MessageLite>(
         MethodDescriptor<Q, R> descriptor,
         Parser<Q> parser,
-        Handler<Q, R> handler,
+        Logic<Q, R> handler,
         Patience patience) {
+
+    /// The two ways to implement a method.
+    ///
+    /// @param <Q> the request type
+    /// @param <R> the response type
+    public sealed interface Logic<Q, R> {}
+
+    /// Serves a call whose two directions are independent. Runs once, on a thread of its own.
+    ///
+    /// @param <Q> the request type
+    /// @param <R> the response type
+    @FunctionalInterface
+    public non-sealed interface Duplex<Q, R> extends Logic<Q, R> {
+        /// Serves the call. It may fail at any time, but returns only after the last request.
+        void serve(Call call, Inbox<Q> requests, Consumer<R> answers);
+    }
 
     /// Handles requests. Runs on the call's own thread and may block.
     ///
     /// @param <Q> the request type
     /// @param <R> the response type
     @FunctionalInterface
-    public interface Handler<Q, R> {
+    public non-sealed interface Handler<Q, R> extends Logic<Q, R> {
 
         /// Handles one request. Streamed requests are handled sequentially, and the call ends after
         /// the last.
@@ -48,11 +65,10 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
     /// A method with one response for each request.
     public static <Q extends MessageLite, R extends MessageLite> Method<Q, R> single(
             MethodDescriptor<Q, R> descriptor, BiFunction<Call, Q, R> handler) {
-        return new Method<>(
+        return streamed(
                 descriptor,
-                parser(descriptor),
-                (call, request, answers) -> answers.accept(handler.apply(call, request)),
-                Patience.A_MINUTE);
+                Patience.A_MINUTE,
+                (call, request, answers) -> answers.accept(handler.apply(call, request)));
     }
 
     /// A method with a stream of responses.
@@ -79,11 +95,40 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
         return !descriptor.getType().serverSendsOneMessage();
     }
 
-    /// Parses and handles a request.
+    boolean isDuplex() {
+        return handler instanceof Duplex;
+    }
+
+    /// Serves a call whose requests have all arrived.
+    public void run(Call call, List<byte[]> requests, Consumer<R> answers) {
+        if (isDuplex()) {
+            try (Inbox<Q> inbox = inbox(call)) {
+                requests.forEach(inbox::add);
+                inbox.finish();
+                serve(call, inbox, answers);
+            }
+        } else {
+            requests.forEach(request -> run(call, request, answers));
+        }
+    }
+
+    /// Parses and handles one request of a method that is not duplex.
     void run(Call call, byte[] request, Consumer<R> answers) {
-        Q message;
+        ((Handler<Q, R>) handler).answer(call, parse(request), answers);
+    }
+
+    Inbox<Q> inbox(Call call) {
+        return new Inbox<>(call, this::parse);
+    }
+
+    void serve(Call call, Inbox<Q> inbox, Consumer<R> answers) {
+        call.whenEnded(inbox::signal);
+        ((Duplex<Q, R>) handler).serve(call, inbox, answers);
+    }
+
+    private Q parse(byte[] request) {
         try {
-            message = parser.parseFrom(request);
+            return parser.parseFrom(request);
         } catch (InvalidProtocolBufferException e) {
             throw Refusal.of(
                             ErrorCode.INVALID_REQUEST,
@@ -93,6 +138,5 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
                                     + e.getMessage())
                     .exception();
         }
-        handler.answer(call, message, answers);
     }
 }

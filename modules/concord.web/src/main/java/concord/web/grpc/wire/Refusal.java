@@ -54,7 +54,7 @@ public record Refusal(Status.Code status, String message, Map<String, String> tr
     }
 
     /// Returns a protocol failure, which has no Concord error code.
-    static Refusal of(Status.Code status, String message) {
+    public static Refusal of(Status.Code status, String message) {
         return new Refusal(status, message, Map.of());
     }
 

@@ -12,7 +12,8 @@ public final class RefusalException extends RuntimeException {
         this.refusal = refusal;
     }
 
-    Refusal refusal() {
+    /// Returns the failure.
+    public Refusal refusal() {
         return refusal;
     }
 }

@@ -1,0 +1,96 @@
+package concord.web.grpc.wire;
+
+import concord.core.ConcordException;
+import concord.web.http.MemoryBudget;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// The unread requests of a duplex call.
+///
+/// A full inbox fails the call. Blocking instead would stop the connection's reader, and with it
+/// the window updates that the handler may be waiting for.
+///
+/// @param <Q> the request type
+public final class Inbox<Q> implements AutoCloseable {
+
+    private static final int MAX_BYTES = 4 << 20;
+    private static final int OVERHEAD_BYTES = 32;
+
+    private final Call call;
+    private final Function<byte[], Q> parser;
+    private final MemoryBudget.Share room;
+    private final Queue<byte[]> requests = new ArrayDeque<>();
+    private final Semaphore signalled = new Semaphore(0);
+    private long bytes;
+    private boolean finished;
+
+    Inbox(Call call, Function<byte[], Q> parser) {
+        this.call = call;
+        this.parser = parser;
+        this.room = call.queueRoom();
+    }
+
+    synchronized void add(byte[] request) {
+        int size = OVERHEAD_BYTES + request.length;
+        bytes += size;
+        if (bytes > MAX_BYTES) {
+            throw new ConcordException.Overloaded(
+                    "too many unanswered requests on one stream; read its responses first");
+        }
+        room.take(size);
+        requests.add(request);
+        signal();
+    }
+
+    /// Records that the client has sent its last request.
+    synchronized void finish() {
+        finished = true;
+        signal();
+    }
+
+    /// Removes and returns all requests that have arrived.
+    public synchronized List<Q> drain() {
+        if (requests.isEmpty()) {
+            return List.of();
+        }
+        List<Q> all = requests.stream().map(parser).toList();
+        requests.clear();
+        bytes = 0;
+        room.giveBack();
+        return all;
+    }
+
+    /// Returns whether the last request has been read.
+    public synchronized boolean isFinished() {
+        return finished && requests.isEmpty();
+    }
+
+    /// Ends the current or the next [#await]. Thread-safe.
+    public void signal() {
+        if (signalled.availablePermits() == 0) {
+            signalled.release();
+        }
+    }
+
+    /// Waits for a request, a signal or the timeout.
+    ///
+    /// @throws RefusalException if the call was aborted
+    public void await(Duration timeout) {
+        try {
+            var _ = signalled.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            call.cancel();
+        }
+        call.check();
+    }
+
+    @Override
+    public void close() {
+        room.close();
+    }
+}
