@@ -35,6 +35,7 @@
     <module>modules/concord.telemetry</module>
     <module>modules/concord.audit</module>
     <module>modules/concord.multicast</module>
+    <module>modules/concord.etcd</module>
     <module>modules/concord.console</module>
     <module>integrations/client-all</module>
     <module>integrations/spring-boot-starter</module>
@@ -44,6 +45,7 @@
     <module>stress</module>
     <module>modules/concord.cli</module>
     <module>jlink</module>
+    <module>interop/etcd</module>
     <module>clients</module>
     <module>reliability/agent</module>
     <module>reliability</module>

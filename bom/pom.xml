@@ -68,6 +68,11 @@
       </dependency>
       <dependency>
         <groupId>dev.concord</groupId>
+        <artifactId>concord-etcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
         <artifactId>concord-console</artifactId>
         <version>${project.version}</version>
       </dependency>

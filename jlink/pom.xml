@@ -22,7 +22,7 @@
     <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
 
     <!-- The root modules: the program, its service providers and the SLF4J backend. -->
-    <image.modules>concord.cli,concord.raft,concord.web,concord.telemetry,concord.audit,concord.multicast,concord.console,org.slf4j.jul</image.modules>
+    <image.modules>concord.cli,concord.raft,concord.web,concord.telemetry,concord.audit,concord.multicast,concord.console,concord.etcd,org.slf4j.jul</image.modules>
     <image.archive>${project.build.directory}/concord-${project.version}.tar.gz</image.archive>
 
     <!-- Not published. -->
@@ -73,6 +73,10 @@
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-multicast</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-etcd</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.concord</groupId>

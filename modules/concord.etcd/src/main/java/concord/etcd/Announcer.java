@@ -1,0 +1,96 @@
+package concord.etcd;
+
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.request.Attribute;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps this member's client URLs in the replicated state, where member lists find them. The first
+/// announcement also takes an empty store to revision 1, at which etcd starts.
+final class Announcer implements AutoCloseable {
+
+    private static final Duration RETRY = Duration.ofMillis(50);
+
+    /// A restore replaces the announcements, so they are checked periodically.
+    private static final Duration RECHECK = Duration.ofSeconds(1);
+
+    private final Node node;
+    private final CountDownLatch announced = new CountDownLatch(1);
+    private volatile String problem = "it is starting";
+    private volatile @Nullable Thread thread;
+
+    Announcer(Node node) {
+        this.node = node;
+    }
+
+    void start(List<String> urls) {
+        thread =
+                Thread.ofVirtual()
+                        .name("concord-announce")
+                        .start(() -> {
+                            try {
+                                while (true) {
+                                    Thread.sleep(
+                                            announce(String.join(",", urls)) ? RECHECK : RETRY);
+                                }
+                            } catch (InterruptedException e) {
+                                // closed
+                            }
+                        });
+    }
+
+    private boolean announce(String urls) {
+        try {
+            byte[] content = urls.getBytes(StandardCharsets.UTF_8);
+            Attribute stored = node.attribute(name(node.id()), Consistency.EVENTUAL);
+            boolean isCurrent =
+                    Arrays.equals(stored.value().bytes(), content)
+                            || node.replace(name(node.id()), stored, content);
+            if (isCurrent) {
+                announced.countDown();
+            }
+            return isCurrent;
+        } catch (ConcordException e) {
+            problem = String.valueOf(e.getMessage());
+            return false;
+        }
+    }
+
+    /// The client URLs of any member; none if it has never opened its etcd port.
+    List<String> urlsOf(long member) {
+        byte[] urls = node.attribute(name(member), Consistency.EVENTUAL).value().bytes();
+        return urls.length == 0
+                ? List.of()
+                : List.of(new String(urls, StandardCharsets.UTF_8).split(","));
+    }
+
+    private static String name(long member) {
+        return "etcd/member/" + Long.toHexString(member);
+    }
+
+    /// Waits for the first announcement, before which nothing is served.
+    void await() {
+        try {
+            if (announced.getCount() > 0 && !announced.await(5, TimeUnit.SECONDS)) {
+                throw new ConcordException.Unavailable(
+                        "this member cannot serve etcd's API yet: " + problem);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.Unavailable("interrupted while the member was starting", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (thread instanceof Thread running) {
+            running.interrupt();
+        }
+    }
+}

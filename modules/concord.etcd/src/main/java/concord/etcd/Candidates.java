@@ -1,0 +1,124 @@
+package concord.etcd;
+
+import com.google.protobuf.ByteString;
+import concord.core.Changes;
+import concord.core.Comparison;
+import concord.core.ConcordException;
+import concord.core.Condition;
+import concord.core.Consistency;
+import concord.core.CountedPage;
+import concord.core.Delete;
+import concord.core.Entry;
+import concord.core.Key;
+import concord.core.Lifetime;
+import concord.core.Put;
+import concord.core.Range;
+import concord.core.Txn;
+import concord.core.Value;
+import concord.core.Watch;
+import concord.core.Watcher;
+import concord.core.request.KeyRequest;
+import io.grpc.Status.Code;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The contenders for a lock or an election: the keys `name/<lease id>`. The oldest key wins.
+/// etcd's client libraries use the same layout, so they and the server exclude each other.
+final class Candidates {
+
+    private final Client client;
+    private final ByteString prefix;
+    private final Range range;
+
+    Candidates(Client client, ByteString name) {
+        this.client = client;
+        this.prefix = name.concat(ByteString.copyFromUtf8("/"));
+        this.range = Range.prefix(prefix.toByteArray());
+    }
+
+    static Optional<Entry> first(Collection<Entry> candidates) {
+        return candidates.stream().min(Comparator.comparingLong(Entry::createRevision));
+    }
+
+    CountedPage read() {
+        return client.read(range, Consistency.STRONG);
+    }
+
+    /// Joins the queue, or keeps the lease's place in it, and waits to be first.
+    Entry acquire(long lease, Value value) {
+        Key key = Keys.key(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16))));
+        Txn join =
+                Txn.when(key, new Condition.Bytewise(Comparison.EQUAL, value))
+                        .otherwise(Put.of(key, value).lifetime(new Lifetime.Leased(lease)));
+        client.ask(new KeyRequest.Execute(join));
+        while (true) {
+            CountedPage queue = read();
+            Entry own =
+                    queue.entries().stream()
+                            .filter(it -> it.key().equals(key))
+                            .findFirst()
+                            .orElseThrow(() ->
+                                    EtcdError.other(Code.UNKNOWN, "mutex: session is expired"));
+            Optional<Entry> ahead =
+                    queue.entries().stream()
+                            .filter(it -> it.createRevision() < own.createRevision())
+                            .max(Comparator.comparingLong(Entry::createRevision));
+            if (ahead.isEmpty()) {
+                return own;
+            }
+            awaitTurn(own, ahead.get(), queue.revision());
+        }
+    }
+
+    private void awaitTurn(Entry own, Entry ahead, long revision) {
+        Set<Key> keys = Set.of(own.key(), ahead.key());
+        try {
+            follow(
+                    revision,
+                    changes -> changes.changes().stream().noneMatch(it -> keys.contains(it.key())));
+        } catch (ConcordException.Compacted e) {
+            // The caller reads the queue again.
+        } catch (RuntimeException e) {
+            leave(own);
+            throw e;
+        }
+    }
+
+    /// Gives up a place. The call has ended, so neither its deadline nor its interrupt may apply.
+    private void leave(Entry own) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            client.access()
+                    .store()
+                    .txn(isCreatedAt(own.key(), own.createRevision()).then(Delete.of(own.key())));
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    static Txn isCreatedAt(Key key, long revision) {
+        return Txn.when(
+                        key,
+                        new Condition.Numbered(
+                                Condition.Target.CREATE_REVISION, Comparison.EQUAL, revision))
+                .and(key, Condition.PRESENT);
+    }
+
+    /// Passes on the changes after a revision until the listener returns false.
+    void follow(long revision, Predicate<Changes> listener) {
+        try (Watcher watcher =
+                client.ask(
+                        new KeyRequest.Follow(Watch.range(range).from(revision + 1)),
+                        Consistency.EVENTUAL)) {
+            client.call().whenEnded(watcher::close);
+            while (watcher.poll(Client.CHECK_INTERVAL).map(listener::test).orElse(true)) {
+                client.check();
+            }
+        }
+    }
+}

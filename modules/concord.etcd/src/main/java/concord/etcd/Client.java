@@ -1,0 +1,115 @@
+package concord.etcd;
+
+import concord.core.Consistency;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
+import concord.core.Range;
+import concord.core.Settings;
+import concord.core.Txn;
+import concord.core.face.AccessFace;
+import concord.core.request.Context;
+import concord.core.request.ProtocolRequest;
+import concord.core.request.Request;
+import concord.core.spi.Arrival;
+import concord.web.grpc.wire.Call;
+import concord.web.grpc.wire.Inbox;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The caller of one method. It is authenticated when it first needs the store.
+final class Client {
+
+    /// How often a waiting call checks for a leader.
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+    /// A stream survives an ordinary election.
+    private static final long LEADERLESS_MAX_NANOS = 1_500_000_000;
+
+    private static final HeaderName HAS_LEADER = HeaderNames.create("hasleader");
+    private static final HeaderName GATEWAY_HAS_LEADER =
+            HeaderNames.create("grpc-metadata-hasleader");
+
+    private final Call call;
+    private final Node node;
+    private final Logins logins;
+    private final boolean requiresLeader;
+    private @Nullable AccessFace access;
+    private long leaderSeenNanos = System.nanoTime();
+
+    Client(Call call, Node node, Logins logins) {
+        this.call = call;
+        this.node = node;
+        this.logins = logins;
+        this.requiresLeader =
+                call.metadata(usesGateway() ? GATEWAY_HAS_LEADER : HAS_LEADER)
+                        .orElse("")
+                        .equals("true");
+    }
+
+    Call call() {
+        return call;
+    }
+
+    boolean usesGateway() {
+        return call.arrival().entrance() == Arrival.Entrance.HTTP;
+    }
+
+    /// The member as this caller may use it.
+    synchronized AccessFace access() {
+        // A stream that was opened anonymously must notice that authentication was turned on.
+        if (access == null || access.token().isEmpty()) {
+            access = (AccessFace) logins.admit(call);
+        }
+        return access;
+    }
+
+    /// Guards the status and the member list, which etcd's own authentication leaves open.
+    void requireTokenIfConfigured() {
+        if (node.concord().settings().get(Settings.AUTH_ENABLED)) {
+            var _ = access();
+        }
+    }
+
+    /// Makes a request within the call's deadline. Reads are linearizable.
+    <R> R ask(Request<R> request) {
+        return ask(request, Consistency.STRONG);
+    }
+
+    <R> R ask(Request<R> request, Consistency level) {
+        AccessFace face = access();
+        Duration limit = face.context().timeout();
+        Duration timeout = call.remaining().filter(it -> it.compareTo(limit) < 0).orElse(limit);
+        return face.handler().handle(request, new Context(Optional.of(level), timeout));
+    }
+
+    /// Reads all of a range, up to its limit.
+    CountedPage read(Range range, Consistency level) {
+        var inspect = new ProtocolRequest.Inspect(Txn.of(new CountedRange(range)));
+        return (CountedPage) ask(inspect, level).results().getFirst();
+    }
+
+    /// Whether the caller asked to fail without a leader, and there is none.
+    boolean missesLeader() {
+        return requiresLeader && !node.hasLeader();
+    }
+
+    /// Ends a long call that is cancelled, or that has missed its leader for too long.
+    void check() {
+        var _ = call.remaining();
+        long now = System.nanoTime();
+        if (!missesLeader()) {
+            leaderSeenNanos = now;
+        }
+        EtcdError.NO_LEADER.throwIf(now - leaderSeenNanos > LEADERLESS_MAX_NANOS);
+    }
+
+    /// Waits for a stream's next request or signal, and then calls [#check].
+    void await(Inbox<?> requests, Duration atMost) {
+        requests.await(
+                requiresLeader && atMost.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : atMost);
+        check();
+    }
+}

@@ -1,0 +1,144 @@
+package concord.etcd;
+
+import com.google.protobuf.Message;
+import concord.core.Cluster;
+import concord.core.Consistency;
+import concord.core.Member;
+import concord.core.Role;
+import concord.core.Setting;
+import concord.core.Settings;
+import concord.etcd.pb.Empty;
+import concord.etcd.pb.MemberAddRequest;
+import concord.etcd.pb.MemberId;
+import concord.etcd.pb.MemberInfo;
+import concord.etcd.pb.MemberListResponse;
+import concord.etcd.pb.MoveLeaderRequest;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Membership.
+final class ClusterService {
+
+    private final Node node;
+    private final Announcer announcer;
+    private final List<Setting<?>> settings = Settings.known();
+
+    /// Clients ask for the list to find another member, so it is also served without a leader.
+    private volatile List<Member> lastKnown = List.of();
+
+    ClusterService(Node node, Announcer announcer) {
+        this.node = node;
+        this.announcer = announcer;
+    }
+
+    void addTo(RpcTable table) {
+        table.service("etcdserverpb.Cluster", "cluster/member/")
+                .unary(
+                        "MemberList",
+                        "list",
+                        Empty.getDefaultInstance(),
+                        (client, _) -> list(client))
+                .unary("MemberAdd", "add", MemberAddRequest.getDefaultInstance(), this::add)
+                .unary("MemberRemove", "remove", MemberId.getDefaultInstance(), this::remove)
+                .unary("MemberUpdate", "update", MemberId.getDefaultInstance(), this::update)
+                .unary("MemberPromote", "promote", MemberId.getDefaultInstance(), this::promote);
+        table.service("etcdserverpb.Maintenance", "maintenance/")
+                .unary(
+                        "MoveLeader",
+                        "transfer-leadership",
+                        MoveLeaderRequest.getDefaultInstance(),
+                        this::moveLeader);
+    }
+
+    private Message list(Client client) {
+        client.requireTokenIfConfigured();
+        List<Member> members = lastKnown;
+        if (members.isEmpty() || node.hasLeader()) {
+            var _ = node.revisions(Consistency.LEADER); // waits for the newest announcements
+            members = node.concord().cluster().members();
+        }
+        return response(members);
+    }
+
+    private Message response(List<Member> members) {
+        lastKnown = members;
+        var response = MemberListResponse.newBuilder().setHeader(node.header(0));
+        for (Member member : members) {
+            long id = node.idOf(member.id());
+            response.addMembers(
+                    MemberInfo.newBuilder()
+                            .setID(id)
+                            .setName(member.id())
+                            .addAllPeerURLs(peerUrls(member))
+                            .addAllClientURLs(announcer.urlsOf(id)));
+        }
+        return response.build();
+    }
+
+    /// A standalone member shows the address that it would have in a cluster.
+    private List<String> peerUrls(Member member) {
+        String scheme = raftSetting("tls.cert").isEmpty() ? "http://" : "https://";
+        return Stream.of(
+                        member.address(),
+                        raftSetting("advertise"),
+                        raftSetting("host") + ":" + raftSetting("port"))
+                .filter(it -> it.length() > 1)
+                .limit(1)
+                .map(it -> scheme + it)
+                .toList();
+    }
+
+    /// Empty if the Raft engine is not linked.
+    private String raftSetting(String name) {
+        return settings.stream()
+                .filter(it -> it.name().equals("raft." + name))
+                .map(it -> node.concord().settings().get(it).toString())
+                .findFirst()
+                .orElse("");
+    }
+
+    private Member find(Client client, long id, EtcdError missing) {
+        return client.access().cluster().members().stream()
+                .filter(it -> node.idOf(it.id()) == id)
+                .findFirst()
+                .orElseThrow(missing::exception);
+    }
+
+    private Message add(Client client, MemberAddRequest request) {
+        EtcdError.PEER_URL_EXISTS.throwIf(
+                client.access().cluster().members().stream()
+                        .anyMatch(it ->
+                                !Collections.disjoint(peerUrls(it), request.getPeerURLsList())));
+        throw EtcdError.unsupported(
+                "adding a member before it runs", "start it, then run 'concord cluster add'");
+    }
+
+    private Message remove(Client client, MemberId request) {
+        Cluster cluster = client.access().cluster();
+        List<Member> before = cluster.members(); // a member that removes itself cannot ask later
+        String name = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND).id();
+        cluster.remove(name);
+        return response(before.stream().filter(it -> !it.id().equals(name)).toList());
+    }
+
+    private Message update(Client client, MemberId request) {
+        var _ = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        throw EtcdError.unsupported("changing peer URLs", "run 'concord cluster replace'");
+    }
+
+    private Message promote(Client client, MemberId request) {
+        var _ = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        throw EtcdError.NOT_LEARNER.exception();
+    }
+
+    private Message moveLeader(Client client, MoveLeaderRequest request) {
+        EtcdError.NOT_LEADER.throwIf(client.access().status().role() != Role.LEADER);
+        if (request.getTargetID() != node.id()) {
+            client.access()
+                    .cluster()
+                    .transfer(find(client, request.getTargetID(), EtcdError.BAD_TRANSFEREE).id());
+        }
+        return node.acknowledged();
+    }
+}

@@ -1,0 +1,148 @@
+package concord.etcd;
+
+import com.google.protobuf.Message;
+import concord.core.Consistency;
+import concord.core.CountedPage;
+import concord.core.Deleted;
+import concord.core.DeletedRange;
+import concord.core.Result;
+import concord.core.Txn;
+import concord.core.TxnResult;
+import concord.core.Written;
+import concord.core.request.KeyRequest;
+import concord.core.request.ProtocolRequest;
+import concord.etcd.pb.DeleteRangeRequest;
+import concord.etcd.pb.DeleteRangeResponse;
+import concord.etcd.pb.PutRequest;
+import concord.etcd.pb.PutResponse;
+import concord.etcd.pb.RangeRequest;
+import concord.etcd.pb.RequestOp;
+import concord.etcd.pb.ResponseHeader;
+import concord.etcd.pb.ResponseOp;
+import concord.etcd.pb.RevisionRequest;
+import concord.etcd.pb.TxnRequest;
+import concord.etcd.pb.TxnResponse;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/// Keys and transactions.
+record KvService(Node node, Compaction compaction, int txnOpsMax) {
+
+    void addTo(RpcTable table) {
+        table.service("etcdserverpb.KV", "kv/")
+                .unary("Range", "range", RangeRequest.getDefaultInstance(), this::range)
+                .unary("Put", "put", PutRequest.getDefaultInstance(), this::put)
+                .unary(
+                        "DeleteRange",
+                        "deleterange",
+                        DeleteRangeRequest.getDefaultInstance(),
+                        this::delete)
+                .unary("Txn", "txn", TxnRequest.getDefaultInstance(), this::txn)
+                .unary(
+                        "Compact",
+                        "compaction",
+                        RevisionRequest.getDefaultInstance(),
+                        this::compact);
+    }
+
+    private Message range(Client client, RangeRequest request) {
+        RangeQuery query = new RangeQuery(request);
+        CountedPage page = client.read(query.range(compaction), query.level());
+        return query.response(node.header(page.revision()), page, client.call()::hold);
+    }
+
+    private Message put(Client client, PutRequest request) {
+        Written written = client.ask(new KeyRequest.Write<>(KvRequests.put(request)));
+        written.previous().ifPresent(it -> client.call().holdAnyway(Txn.resultBytes(it)));
+        return written(written, node.header(written.revision()));
+    }
+
+    private Message delete(Client client, DeleteRangeRequest request) {
+        TxnResult result = write(client, Txn.of(KvRequests.delete(request)));
+        return deleted(result.results().getFirst(), node.header(result.revision()));
+    }
+
+    private Message txn(Client client, TxnRequest request) {
+        Txn txn = KvRequests.txn(request, txnOpsMax, compaction);
+        WriteSet.requireNoConflict(txn);
+        TxnResult result = txn.onlyReads() ? read(client, txn, request) : write(client, txn);
+        return response(request, result, node.header(result.revision()));
+    }
+
+    private static TxnResult write(Client client, Txn txn) {
+        TxnResult result = client.ask(new KeyRequest.Execute(txn));
+        client.call().holdAnyway(result.bytes());
+        return result;
+    }
+
+    private static TxnResult read(Client client, Txn txn, TxnRequest request) {
+        List<RequestOp> reads = new ArrayList<>(request.getSuccessList());
+        reads.addAll(request.getFailureList());
+        boolean isSerializable =
+                !reads.isEmpty()
+                        && reads.stream().allMatch(it -> it.getRequestRange().getSerializable());
+        TxnResult result =
+                client.ask(
+                        new ProtocolRequest.Inspect(txn),
+                        isSerializable ? Consistency.EVENTUAL : Consistency.STRONG);
+        client.call().hold(result.bytes());
+        return result;
+    }
+
+    private Message compact(Client client, RevisionRequest request) {
+        compaction.compact(client, request.getRevision());
+        return node.acknowledged();
+    }
+
+    private static TxnResponse response(
+            TxnRequest request, TxnResult result, ResponseHeader header) {
+        var response = TxnResponse.newBuilder().setHeader(header).setSucceeded(result.succeeded());
+        Iterator<Result> results = result.results().iterator();
+        for (RequestOp op :
+                result.succeeded() ? request.getSuccessList() : request.getFailureList()) {
+            response.addResponses(response(op, results.next(), result.revision()));
+        }
+        return response.build();
+    }
+
+    /// The headers within a transaction have only a revision.
+    private static ResponseOp.Builder response(RequestOp request, Result result, long revision) {
+        var header =
+                ResponseHeader.newBuilder()
+                        .setRevision(
+                                result instanceof CountedPage page ? page.revision() : revision)
+                        .build();
+        var response = ResponseOp.newBuilder();
+        return switch (result) {
+            case CountedPage page ->
+                    response.setResponseRange(
+                            new RangeQuery(request.getRequestRange())
+                                    .response(header, page, _ -> {}));
+            case Written written -> response.setResponsePut(written(written, header));
+            case TxnResult nested ->
+                    response.setResponseTxn(response(request.getRequestTxn(), nested, header));
+            default -> response.setResponseDeleteRange(deleted(result, header));
+        };
+    }
+
+    private static PutResponse written(Written written, ResponseHeader header) {
+        var response = PutResponse.newBuilder().setHeader(header);
+        written.previous().ifPresent(it -> response.setPrevKv(Keys.message(it)));
+        return response.build();
+    }
+
+    private static DeleteRangeResponse deleted(Result result, ResponseHeader header) {
+        DeletedRange deleted =
+                result instanceof Deleted one
+                        ? new DeletedRange(
+                                one.existed() ? 1 : 0,
+                                one.revision(),
+                                one.previous().stream().toList())
+                        : (DeletedRange) result;
+        var response =
+                DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(deleted.count());
+        deleted.previous().forEach(it -> response.addPrevKvs(Keys.message(it)));
+        return response.build();
+    }
+}

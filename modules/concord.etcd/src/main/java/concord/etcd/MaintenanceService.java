@@ -1,0 +1,118 @@
+package concord.etcd;
+
+import com.google.protobuf.Message;
+import concord.core.BackupDownload;
+import concord.core.Consistency;
+import concord.core.Entry;
+import concord.core.Range;
+import concord.core.Status;
+import concord.core.request.KeyRequest;
+import concord.core.request.ProtocolRequest;
+import concord.etcd.pb.AlarmRequest;
+import concord.etcd.pb.Empty;
+import concord.etcd.pb.HashResponse;
+import concord.etcd.pb.RevisionRequest;
+import concord.etcd.pb.StatusResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/// Status, hashes and snapshots.
+record MaintenanceService(Node node, Compaction compaction) {
+
+    void addTo(RpcTable table) {
+        table.service("etcdserverpb.Maintenance", "maintenance/")
+                .unary(
+                        "Status",
+                        "status",
+                        Empty.getDefaultInstance(),
+                        (client, _) -> status(client))
+                .unary("Alarm", "alarm", AlarmRequest.getDefaultInstance(), this::alarm)
+                .unary(
+                        "Defragment",
+                        "defragment",
+                        Empty.getDefaultInstance(),
+                        (client, _) -> nothingToDo(client))
+                .unary(
+                        "Hash",
+                        "hash",
+                        Empty.getDefaultInstance(),
+                        (client, _) -> hash(client, 0).build())
+                .unary("HashKV", "hashkv", RevisionRequest.getDefaultInstance(), this::hashKv)
+                .streamed(
+                        "Snapshot",
+                        "snapshot",
+                        Empty.getDefaultInstance(),
+                        (client, _, answers) -> snapshot(client, answers))
+                .unary(
+                        "Downgrade",
+                        "downgrade",
+                        Empty.getDefaultInstance(),
+                        (_, _) -> {
+                            throw EtcdError.unsupported(
+                                    "downgrades", "use 'concord backup restore'");
+                        });
+    }
+
+    private Message status(Client client) {
+        client.requireTokenIfConfigured();
+        Status status = node.concord().status();
+        long bytes = Math.max(1, node.concord().heldBytes());
+        return StatusResponse.newBuilder()
+                .setHeader(node.header(status.revision()))
+                .setVersion(Node.ETCD_VERSION)
+                .setDbSize(bytes)
+                .setDbSizeInUse(bytes)
+                .setLeader(status.leader().map(node::idOf).orElse(0L))
+                .setRaftIndex(status.commitIndex())
+                .setRaftTerm(status.term())
+                .setRaftAppliedIndex(status.appliedIndex())
+                .addAllErrors(status.problem().stream().toList())
+                .build();
+    }
+
+    private Message alarm(Client client, AlarmRequest request) {
+        if (request.getAction() == AlarmRequest.Action.ACTIVATE) {
+            throw EtcdError.unsupported(
+                    "raising alarms", "limits.store-max-bytes stops and resumes writes by itself");
+        }
+        return nothingToDo(client);
+    }
+
+    private Message nothingToDo(Client client) {
+        client.requireTokenIfConfigured();
+        return node.acknowledged();
+    }
+
+    private Message hashKv(Client client, RevisionRequest request) {
+        return hash(client, request.getRevision())
+                .setCompactRevision(compaction.revision(Consistency.EVENTUAL))
+                .build();
+    }
+
+    /// Hashes the entries at a revision. Members agree with each other, but not with etcd.
+    private HashResponse.Builder hash(Client client, long revision) {
+        long newest = client.ask(new ProtocolRequest.GetRevisions()).newest();
+        Range all =
+                compaction.at(Range.all(), revision > 0 ? revision : newest, Consistency.EVENTUAL);
+        CRC32C hash = new CRC32C();
+        hash.update(0); // clients take a hash of 0 for a missing one
+        try (Stream<Entry> entries =
+                client.ask(new KeyRequest.StreamRange(all), Consistency.EVENTUAL)) {
+            entries.forEach(it -> hash.update(Keys.message(it).toByteArray()));
+        }
+        return HashResponse.newBuilder()
+                .setHeader(node.header(newest))
+                .setHash((int) hash.getValue());
+    }
+
+    private static void snapshot(Client client, Consumer<Message> answers) {
+        try (BackupDownload download = client.access().backups().download()) {
+            SnapshotSender.send(download, answers);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package concord.etcd;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+import concord.core.ConcordException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Messages as the JSON of etcd's gateway: 64-bit numbers are strings, bytes are Base64, default
+/// values are omitted and unknown fields ignored.
+final class MessageJson {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private MessageJson() {}
+
+    static ObjectNode object() {
+        return NODES.objectNode();
+    }
+
+    static ObjectNode write(Message message) {
+        ObjectNode object = object();
+        message.getAllFields().forEach((field, value) -> object.set(field.getName(), write(value)));
+        return object;
+    }
+
+    private static JsonNode write(Object value) {
+        return switch (value) {
+            case Message message -> write(message);
+            case List<?> list ->
+                    NODES.arrayNode().addAll(list.stream().<JsonNode>map(it -> write(it)).toList());
+            case ByteString bytes -> NODES.binaryNode(bytes.toByteArray());
+            case Boolean flag -> NODES.booleanNode(flag);
+            case Integer hash -> NODES.numberNode(Integer.toUnsignedLong(hash));
+            default -> NODES.textNode(value.toString());
+        };
+    }
+
+    /// Reads a sequence of objects into encoded messages. An empty body is one empty message.
+    static List<byte[]> read(byte[] body, Message empty) {
+        List<byte[]> messages = new ArrayList<>();
+        try (JsonParser json = JSON.createParser(body)) {
+            while (json.nextToken() != null) {
+                messages.add(message(json, empty.newBuilderForType()).toByteArray());
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ConcordException.InvalidRequest(
+                    "invalid JSON: "
+                            + (e instanceof JacksonException it
+                                    ? it.getOriginalMessage()
+                                    : e.getMessage()));
+        }
+        return messages.isEmpty() ? List.of(new byte[0]) : messages;
+    }
+
+    private static Message message(JsonParser json, Message.Builder builder) throws IOException {
+        require(json.isExpectedStartObjectToken(), "an object");
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            FieldDescriptor field = field(builder, name);
+            if (json.nextToken() == JsonToken.VALUE_NULL || field == null) {
+                json.skipChildren();
+                continue;
+            }
+            try {
+                set(json, builder, field);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+            }
+        }
+        return builder.build();
+    }
+
+    private static @Nullable FieldDescriptor field(Message.Builder builder, String name) {
+        return builder.getDescriptorForType().getFields().stream()
+                .filter(it -> it.getName().equals(name) || it.getJsonName().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static void set(JsonParser json, Message.Builder builder, FieldDescriptor field)
+            throws IOException {
+        if (!field.isRepeated()) {
+            builder.setField(field, value(json, builder, field));
+            return;
+        }
+        require(json.isExpectedStartArrayToken(), "an array");
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            builder.addRepeatedField(field, value(json, builder, field));
+        }
+    }
+
+    private static Object value(JsonParser json, Message.Builder builder, FieldDescriptor field)
+            throws IOException {
+        if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+            return message(json, builder.newBuilderForField(field));
+        }
+        require(json.currentToken().isScalarValue(), "a single value");
+        String text = json.getText();
+        return switch (field.getType()) {
+            case BYTES -> bytes(text);
+            case BOOL -> json.getBooleanValue();
+            case INT64 -> Long.parseLong(text);
+            case UINT64 -> Long.parseUnsignedLong(text);
+            case ENUM -> {
+                EnumValueDescriptor constant =
+                        json.currentToken().isNumeric()
+                                ? field.getEnumType().findValueByNumber(json.getIntValue())
+                                : field.getEnumType().findValueByName(text);
+                require(constant != null, "one of " + field.getEnumType().getValues());
+                yield Objects.requireNonNull(constant);
+            }
+            default -> text;
+        };
+    }
+
+    /// Accepts both alphabets, and the line breaks of the `base64` command.
+    private static ByteString bytes(String text) {
+        String plain = text.replace("\n", "").replace("\r", "").replace('-', '+').replace('_', '/');
+        require(plain.length() % 4 == 0, "Base64 with padding");
+        return UnsafeByteOperations.unsafeWrap(Base64.getDecoder().decode(plain));
+    }
+
+    private static void require(boolean condition, String expected) {
+        if (!condition) {
+            throw new IllegalArgumentException("expected " + expected);
+        }
+    }
+}

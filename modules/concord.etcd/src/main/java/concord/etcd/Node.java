@@ -1,0 +1,127 @@
+package concord.etcd;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Status;
+import concord.core.face.AccessFace;
+import concord.core.request.Attribute;
+import concord.core.request.ProtocolRequest;
+import concord.core.request.Request;
+import concord.core.spi.Subject;
+import concord.core.value.Sha256;
+import concord.etcd.pb.Acknowledged;
+import concord.etcd.pb.ResponseHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/// The local member in etcd's terms: numeric ids, response headers and unrestricted access to
+/// state.
+final class Node {
+
+    /// The version of etcd whose behaviour is served. Clients enable features by it.
+    static final String ETCD_VERSION = "3.5.21";
+
+    private static final long STATUS_MAX_AGE_NANOS = 20_000_000;
+
+    private record Sample(Status status, long takenNanos) {}
+
+    private final Concord concord;
+    private final AccessFace access;
+    private final String cluster;
+    private final long clusterId;
+    private final long id;
+    private volatile Sample sample;
+
+    Node(Concord concord) {
+        this.concord = concord;
+        this.access = (AccessFace) concord.access();
+        this.cluster = concord.cluster().identity().id();
+        this.clusterId = number(cluster);
+        this.sample = new Sample(concord.status(), System.nanoTime());
+        this.id = idOf(sample.status().node());
+    }
+
+    Concord concord() {
+        return concord;
+    }
+
+    long id() {
+        return id;
+    }
+
+    /// The id of a member of this cluster.
+    long idOf(String name) {
+        return number(cluster + '/' + name);
+    }
+
+    /// A stable positive number for a name.
+    private static long number(String name) {
+        byte[] hash = Sha256.of(name.getBytes(StandardCharsets.UTF_8));
+        return (ByteBuffer.wrap(hash).getLong() >>> 1) | 1;
+    }
+
+    /// A recent status. Asking the engine for every response would cost more than a read.
+    private Status status() {
+        Sample last = sample;
+        long now = System.nanoTime();
+        if (now - last.takenNanos() > STATUS_MAX_AGE_NANOS) {
+            last = new Sample(concord.status(), now);
+            sample = last;
+        }
+        return last.status();
+    }
+
+    boolean hasLeader() {
+        return status().leader().isPresent() || concord.status().leader().isPresent();
+    }
+
+    ResponseHeader header(long revision) {
+        return ResponseHeader.newBuilder()
+                .setClusterId(clusterId)
+                .setMemberId(id)
+                .setRevision(revision)
+                .setRaftTerm(Math.max(1, status().term()))
+                .build();
+    }
+
+    ResponseHeader header() {
+        return header(revision());
+    }
+
+    Acknowledged acknowledged() {
+        return Acknowledged.newBuilder().setHeader(header()).build();
+    }
+
+    /// The newest revision that this member has applied.
+    long revision() {
+        return revisions(Consistency.EVENTUAL).newest();
+    }
+
+    ProtocolRequest.Revisions revisions(Consistency level) {
+        return ask(new ProtocolRequest.GetRevisions(), level);
+    }
+
+    Attribute attribute(String name, Consistency level) {
+        return ask(new ProtocolRequest.GetAttribute(name), level);
+    }
+
+    /// Replaces an attribute without reporting it to observers.
+    ///
+    /// @return false if it was changed since it was read
+    boolean replace(String name, Attribute read, byte[] content) {
+        try {
+            ask(
+                    new ProtocolRequest.SetAttribute(
+                            name, read.next(content, false), null, Subject.NONE),
+                    Consistency.STRONG);
+            return true;
+        } catch (ConcordException.ConditionFailed e) {
+            return false;
+        }
+    }
+
+    private <R> R ask(Request<R> request, Consistency level) {
+        return access.handler().handle(request, access.context().reading(level));
+    }
+}

@@ -1,0 +1,29 @@
+import org.jspecify.annotations.NullMarked;
+
+/// Serves a store to etcd's clients: API v3 over gRPC and JSON on one port.
+///
+/// Applications see nothing of it. Set `etcd.port` and call [concord.core.Concord#serve].
+///
+/// @provides concord.core.spi.EndpointProvider the server
+@NullMarked
+@SuppressWarnings("module") // concord.reliability is compiled later
+module concord.etcd {
+    requires com.fasterxml.jackson.databind; // the JSON gateway
+    requires com.google.protobuf; // the messages
+    requires concord.core; // the store that is served
+    requires concord.web; // the listener
+    requires io.grpc; // method descriptors and status codes
+    requires io.grpc.protobuf; // the marshallers of descriptors
+    requires io.helidon.http; // header names
+    requires java.naming; // parses the subject of a client certificate
+    requires static org.jspecify; // null contracts, checked at compile time only
+
+    exports concord.etcd.pb to
+            concord.reliability; // its clients
+
+    opens concord.etcd.pb to
+            com.google.protobuf; // field access by descriptor
+
+    provides concord.core.spi.EndpointProvider with
+            concord.etcd.EtcdEndpointProvider;
+}
