@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.raft.HandClock;
+import concord.core.spi.Surroundings;
 import concord.raft.RecordedLog;
+import concord.testkit.ManualClock;
+import concord.testkit.TestSurroundings;
 import concord.tls.KeyedCertificate;
 import concord.tls.ReloadingFiles;
 import concord.tls.TlsFiles;
@@ -30,7 +32,15 @@ class MutualTlsTest {
     private static final Authority OURS = new Authority("Concord test");
     private static final Authority STRANGE = new Authority("Stranger");
 
-    private final HandClock clock = new HandClock();
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
+
+    /// The monotonic clock is about to overflow.
+    private final Surroundings surroundings =
+            new TestSurroundings(
+                    clock,
+                    () -> Long.MAX_VALUE - 1_000_000 + clock.nanoTime(),
+                    Surroundings.Wire.OPEN);
+
     private final RecordedLog log = new RecordedLog();
     private final KeyedCertificate one = OURS.sign("n1");
     private final KeyedCertificate two = OURS.sign("n2");
@@ -67,7 +77,8 @@ class MutualTlsTest {
         Files.writeString(
                 strange.authority().orElseThrow().path(),
                 OURS.pem()); // it trusts us, we do not trust it
-        SslContext stranger = Handshake.client(MutualTls.open(strange, clock, log).forGrpc());
+        SslContext stranger =
+                Handshake.client(MutualTls.open(strange, surroundings, log).forGrpc());
         SslContext server = Handshake.server(member.forGrpc());
         assertThrows(SSLException.class, () -> Handshake.meet(server, stranger));
         assertMeets(server);
@@ -77,7 +88,7 @@ class MutualTlsTest {
     void aServerOfAnotherAuthorityIsRefused() throws IOException {
         TlsFiles strange = STRANGE.write(directory.resolve("stranger"), STRANGE.sign("n1"));
         Files.writeString(strange.authority().orElseThrow().path(), OURS.pem());
-        SslContext server = Handshake.server(MutualTls.open(strange, clock, log).forGrpc());
+        SslContext server = Handshake.server(MutualTls.open(strange, surroundings, log).forGrpc());
         SslContext member = Handshake.client(open("n2", OURS, two).forGrpc());
         assertThrows(SSLException.class, () -> Handshake.meet(server, member));
     }
@@ -133,7 +144,7 @@ class MutualTlsTest {
                 new Handshake.Met(Authority.serial(one), Authority.serial(two)),
                 Handshake.meet(server, client),
                 "the files are looked at once a second");
-        clock.pass(ReloadingFiles.PAUSE);
+        clock.advance(ReloadingFiles.PAUSE);
         assertEquals(
                 new Handshake.Met(Authority.serial(newOne), Authority.serial(newTwo)),
                 Handshake.meet(server, client));
@@ -148,17 +159,18 @@ class MutualTlsTest {
         SslContext member = Handshake.client(open("n3", OURS, two).forGrpc());
         TlsFiles strange = STRANGE.write(directory.resolve("n2"), STRANGE.sign("n2"));
         Files.writeString(strange.authority().orElseThrow().path(), OURS.pem());
-        SslContext stranger = Handshake.client(MutualTls.open(strange, clock, log).forGrpc());
+        SslContext stranger =
+                Handshake.client(MutualTls.open(strange, surroundings, log).forGrpc());
         assertThrows(SSLException.class, () -> Handshake.meet(server, stranger));
         assertEquals(Authority.serial(one), Handshake.meet(server, member).ofServer());
 
         Files.writeString(authorityOfOne, OURS.pem() + STRANGE.pem());
-        clock.pass(ReloadingFiles.PAUSE);
+        clock.advance(ReloadingFiles.PAUSE);
         assertEquals(Authority.serial(one), Handshake.meet(server, stranger).ofServer());
         assertEquals(Authority.serial(one), Handshake.meet(server, member).ofServer());
 
         Files.writeString(authorityOfOne, STRANGE.pem());
-        clock.pass(ReloadingFiles.PAUSE);
+        clock.advance(ReloadingFiles.PAUSE);
         assertEquals(Authority.serial(one), Handshake.meet(server, stranger).ofServer());
         assertThrows(
                 SSLException.class,
@@ -176,20 +188,20 @@ class MutualTlsTest {
         KeyedCertificate renewed = OURS.sign("n1");
         Files.writeString(certificate, renewed.certificatePem()); // its key comes later
         for (int i = 0; i < 3; i++) {
-            clock.pass(ReloadingFiles.PAUSE);
+            clock.advance(ReloadingFiles.PAUSE);
             assertEquals(Authority.serial(one), Handshake.meet(server, client).ofServer());
         }
         assertEquals(1, log.lines().size(), log.lines()::toString);
         assertTrue(log.lines().getFirst().contains("the previous ones stay in use: raft.tls.key"));
 
         Files.delete(key);
-        clock.pass(ReloadingFiles.PAUSE);
+        clock.advance(ReloadingFiles.PAUSE);
         assertEquals(Authority.serial(one), Handshake.meet(server, client).ofServer());
         assertTrue(log.lines().getLast().contains(key + " does not exist"));
 
         Path written = Files.writeString(key.resolveSibling("new.pem"), renewed.keyPem());
         Files.move(written, key, StandardCopyOption.ATOMIC_MOVE);
-        clock.pass(ReloadingFiles.PAUSE);
+        clock.advance(ReloadingFiles.PAUSE);
         assertEquals(Authority.serial(renewed), Handshake.meet(server, client).ofServer());
         assertTrue(log.lines().getLast().startsWith("INFO "), log.lines()::toString);
     }
@@ -200,7 +212,7 @@ class MutualTlsTest {
         String alias =
                 String.valueOf(serving.keyManager().chooseEngineServerAlias("EC", null, null));
         OURS.write(directory.resolve("n1"), OURS.sign("n1"));
-        clock.pass(Duration.ofMinutes(1));
+        clock.advance(Duration.ofMinutes(1));
         String next =
                 String.valueOf(serving.keyManager().chooseEngineServerAlias("EC", null, null));
         assertTrue(!alias.equals(next), next);
@@ -218,6 +230,6 @@ class MutualTlsTest {
     private MutualTls open(String folder, Authority authority, KeyedCertificate member)
             throws IOException {
         TlsFiles files = authority.write(directory.resolve(folder), member);
-        return MutualTls.open(files, clock, log);
+        return MutualTls.open(files, surroundings, log);
     }
 }
