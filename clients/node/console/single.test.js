@@ -79,6 +79,9 @@ test('a million keys are browsed in small pages', async t => {
   t.diagnostic(`milliseconds: ${listings.map(load => Math.round(load.duration))}`);
   assert.equal(listings.length, 5);
   assert.ok(listings.every(load => load.decodedBodySize < 10_000));
+  await tab.page.goBack();
+  await tab.see('000049');
+  assert.equal(await tab.page.getByLabel('Pattern').inputValue(), '');
   await tab.close();
 });
 

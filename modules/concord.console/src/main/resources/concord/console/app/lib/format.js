@@ -6,7 +6,7 @@ const rounded = value => (value >= 100 ? Math.round(value) : Number(value.toPrec
 
 function scaled(value, step, [unit, ...larger]) {
   if (value == null) return NONE;
-  return value < step || !larger.length
+  return rounded(value) < step || !larger.length
     ? `${rounded(value)} ${unit}`
     : scaled(value / step, step, larger);
 }

@@ -22,8 +22,8 @@ const COLUMNS = {
   Revision: change => change.revision,
   Change: ({type}) => html`<${Badge} tone=${TONES[type]}>${type}<//>`,
   Key: change => html`<${KeyLink} of=${change} />`,
-  Value: change => html`<code>${change.value}</code>`,
-  Previous: change => html`<code class="muted">${change.previous}</code>`,
+  Value: change => change.value && html`<code>${change.value}</code>`,
+  Previous: change => change.previous && html`<code class="muted">${change.previous}</code>`,
 };
 
 export default function Live() {

@@ -1,7 +1,7 @@
 // The key space as folders, beside the selected key.
 import {get, post} from '../../api/http.js';
 import {usePages} from '../../lib/hooks.js';
-import {html} from '../../lib/preact.js';
+import {html, useLayoutEffect} from '../../lib/preact.js';
 import {go, link} from '../../lib/router.js';
 import {useSession} from '../../session.js';
 import {Curl, open} from '../../ui/action.js';
@@ -15,6 +15,8 @@ const PAGE_SIZE = 50;
 
 export default function Keys({params: {prefix = '', pattern = '', key}}) {
   const {may, prefixes} = useSession();
+  // The fields follow the address, also after the browser's Back button.
+  useLayoutEffect(() => document.forms.search.reset(), [prefix, pattern]);
   // Creating a key is a conditional write, which also needs the permission to read.
   const start = [prefix, ...prefixes('write'), ...prefixes('read')].find(
     it => may('write', it) && may('read', it),
@@ -35,7 +37,7 @@ export default function Keys({params: {prefix = '', pattern = '', key}}) {
       actions=${actions}>
       <div class="browser ${key ? 'selected' : ''}">
         <${Card}>
-          <${Form} key=${prefix} class="fields" role="search" onSubmit=${it => go('keys', it)}>
+          <${Form} name="search" class="fields" role="search" onSubmit=${it => go('keys', it)}>
             <${Field} label="Prefix" name="prefix" defaultValue=${prefix} />
             <${Field} label="Pattern" name="pattern" defaultValue=${pattern}
               placeholder="RE2 regex" />
