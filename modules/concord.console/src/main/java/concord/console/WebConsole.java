@@ -39,12 +39,13 @@ public final class WebConsole implements ConsoleProvider, ObserverProvider {
 
     @Override
     public boolean isEnabled(Settings settings) {
+        var linked = new LinkedSettings(settings);
+        if (!linked.get("http.enabled", Boolean.class).orElse(true)) {
+            return false;
+        }
         String enabled = settings.get(ENABLED);
         return enabled.equalsIgnoreCase(AUTO)
-                ? new LinkedSettings(settings)
-                        .get("http.host", String.class)
-                        .filter(WebConsole::isLoopback)
-                        .isPresent()
+                ? linked.get("http.host", String.class).filter(WebConsole::isLoopback).isPresent()
                 : Typed.flag(enabled);
     }
 
