@@ -5,6 +5,7 @@ import {test} from 'node:test';
 const load = file =>
   import(`../../../modules/concord.console/src/main/resources/concord/console/app/${file}.js`);
 const {parse, pretty, raw, stringify} = await load('lib/json');
+const {micros, size} = await load('lib/format');
 const {diff} = await load('lib/diff');
 const {toCsv, toJsonLines} = await load('lib/export');
 const {placesOf} = await load('api/locks');
@@ -18,6 +19,10 @@ test('values and revisions keep every digit', () => {
   assert.equal(toJsonLines([entry]), `${text}\n`);
   assert.equal(stringify({value: raw(pretty(entry.value))}), `{"value":${entry.value}}`);
   assert.throws(() => raw('1,"ttl":1'), /not valid JSON/);
+});
+
+test('a quantity that rounds up to the next unit uses that unit', () => {
+  assert.deepEqual([size(2 ** 30 - 1), size(1023), micros(999.9)], ['1 GiB', '1023 B', '1 ms']);
 });
 
 test('CSV keeps text as text and numbers as numbers', () => {
@@ -71,6 +76,9 @@ test('the findings of a limping cluster of seven come worst first', () => {
     {
       time,
       skewMs: 900,
+      peers: [],
+      open_files_max: 1024,
+      connections_max: 1000,
       disk_reserve_bytes: 2,
       certificates: {'tls.cert': '2025-01-01T00:00:00Z'},
       events: [
@@ -86,6 +94,32 @@ test('the findings of a limping cluster of seven come worst first', () => {
       .map(it => it.check)
       .join();
   assert.equal(checks('bad'), 'Disk,tls.cert');
-  assert.equal(checks('warn'), 'Quorum,Lag,Elections,Failures,Commits,Memory,Clock');
+  assert.equal(checks('warn'), 'Quorum,Lag,Elections,Failures,Commits,Memory,Open files,Clocks');
   assert.equal(found[2].text, '5 of 7 voters respond; 1 more may fail.');
+});
+
+test('mixed versions and distant clocks name their members', () => {
+  const peers = [
+    {id: 'n2', version: null, clock_offset_ms: null},
+    {id: 'n3', version: '2.0', clock_offset_ms: 300},
+    {id: 'n4', version: '1.0', clock_offset_ms: -300},
+  ];
+  const found = findings(
+    {node: 'n1', version: '2.0'},
+    {
+      peers,
+      skewMs: 0,
+      open_files_max: null,
+      certificates: {},
+      events: [],
+      samples: [{disk_free_bytes: null}],
+    },
+  );
+  assert.deepEqual(
+    found.filter(it => it.tone === 'warn').map(it => it.text),
+    [
+      'Versions differ: 2.0 on n1, n3; an older version on n2; 1.0 on n4.',
+      'The clocks of n4 and n3 differ by 600 ms.',
+    ],
+  );
 });

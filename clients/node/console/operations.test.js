@@ -24,6 +24,18 @@ test('axe-core finds nothing on any page, light and wide or dark and narrow', as
   }
 });
 
+test('the overview shows the versions and clocks of all members', async t => {
+  const {version} = await call('GET', '/status');
+  const tab = await open(t);
+  await tab.see(`All members run ${version}.`);
+  await tab.see('3 members and this browser agree.');
+  if (process.platform === 'linux') await tab.see(/may open [\d,]+ files/);
+  for (const page of ['overview', 'members']) {
+    await tab.go(page);
+    await tab.texts('td:nth-child(5)', Array(3).fill(version));
+  }
+});
+
 test('a dialog works by keyboard and returns the focus', async t => {
   const tab = await open(t);
   const {keyboard} = tab.page;

@@ -13,15 +13,20 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The resources that a member can run out of: heap, disk space and certificate lifetime.
+/// The resources that a member can run out of: heap, disk space, files and certificate lifetime.
 final class Host {
+
+    private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d+)");
 
     private final String cluster;
     private final File data;
     private final long diskReserveBytes;
     private final long logMaxBytes;
+    private final int connectionsMax;
     private final Map<String, Path> certificates = new TreeMap<>();
 
     Host(Settings settings) {
@@ -30,6 +35,7 @@ final class Host {
         data = settings.get(Settings.DATA_DIR).toFile();
         diskReserveBytes = linked.get("limits.disk-reserve", Long.class).orElse(0L);
         logMaxBytes = linked.get("snapshot.log-bytes", Long.class).orElse(0L);
+        connectionsMax = linked.get("http.connections-max", Integer.class).orElse(0);
         for (String name : List.of("tls.cert", "raft.tls.cert")) {
             linked.get(name, Path.class)
                     .filter(file -> !file.toString().isEmpty())
@@ -49,9 +55,20 @@ final class Host {
         vitals.put("cluster", cluster)
                 .put("heap_max_bytes", Runtime.getRuntime().maxMemory())
                 .put("disk_reserve_bytes", diskReserveBytes)
-                .put("log_max_bytes", logMaxBytes);
+                .put("log_max_bytes", logMaxBytes)
+                .put("connections_max", connectionsMax)
+                .put("open_files_max", openFilesMax());
         ObjectNode expiries = vitals.putObject("certificates");
         certificates.forEach((setting, file) -> expiries.put(setting, expiry(file)));
+    }
+
+    private static @Nullable Long openFilesMax() {
+        try {
+            Matcher limit = OPEN_FILES.matcher(Files.readString(Path.of("/proc/self/limits")));
+            return limit.find() ? Long.valueOf(limit.group(1)) : null;
+        } catch (IOException e) {
+            return null; // not Linux
+        }
     }
 
     /// Reads the file each time, because certificates are replaced without a restart.

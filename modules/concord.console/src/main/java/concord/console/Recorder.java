@@ -1,5 +1,6 @@
 package concord.console;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Concord;
@@ -7,15 +8,19 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationObserver;
 import concord.core.spi.OperatorPage;
+import concord.core.spi.PeerReport;
 import concord.core.spi.StoreMemory;
 import concord.core.spi.Vitals;
 import java.io.IOException;
 import java.io.Writer;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// Keeps ten minutes of measurements and the latest events, and serves them at `/api/v1/vitals`. An
 /// operator who opens the console after an alert thus sees what led to it.
@@ -31,6 +36,7 @@ final class Recorder implements Observer, OperatorPage {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("concord-console").factory());
     private final Host host;
+    private volatile Supplier<List<PeerReport>> peers = List::of;
     private long sampledAtNanos = System.nanoTime();
 
     Recorder(Host host) {
@@ -39,6 +45,7 @@ final class Recorder implements Observer, OperatorPage {
 
     @Override
     public void serving(Concord concord) {
+        peers = concord::peerReports;
         var _ =
                 timer.scheduleWithFixedDelay(
                         () -> sample(concord.vitals(), concord.memory()),
@@ -118,6 +125,15 @@ final class Recorder implements Observer, OperatorPage {
     public void write(Writer writer, String mediaType) throws IOException {
         ObjectNode data = timestamped();
         host.describe(data);
+        ArrayNode reports = data.putArray("peers");
+        for (PeerReport peer : peers.get()) {
+            reports.addObject()
+                    .put("id", peer.id())
+                    .put("version", peer.version().orElse(null))
+                    .put(
+                            "clock_offset_ms",
+                            peer.clockOffset().map(Duration::toMillis).orElse(null));
+        }
         data.putArray("events").addAll(events.list());
         data.putArray("samples").addAll(samples.list());
         writer.write(data.objectNode().put("status", "ok").set("data", data).toString());

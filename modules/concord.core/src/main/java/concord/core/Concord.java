@@ -14,6 +14,7 @@ import concord.core.spi.EngineProvider;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperatorPage;
+import concord.core.spi.PeerReport;
 import concord.core.spi.Principal;
 import concord.core.spi.RequestObserver;
 import concord.core.spi.StoreMemory;
@@ -282,6 +283,12 @@ public final class Concord implements AutoCloseable {
     /// The member's current statistics. No other member is contacted.
     public Vitals vitals() {
         return member.vitals();
+    }
+
+    /// The versions and clocks of the other members that have reported since this one started. No
+    /// other member is contacted.
+    public List<PeerReport> peerReports() {
+        return member.peerReports();
     }
 
     /// The store's memory and its limit.

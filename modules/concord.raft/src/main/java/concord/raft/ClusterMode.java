@@ -215,7 +215,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                 member.common(),
                                 member.observer()),
                         links,
-                        this);
+                        this,
+                        maintenance);
         id = joined;
     }
 

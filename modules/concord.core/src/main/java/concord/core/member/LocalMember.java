@@ -28,6 +28,7 @@ import concord.core.spi.Arrival;
 import concord.core.spi.Engine;
 import concord.core.spi.MemoryBounds;
 import concord.core.spi.Observer;
+import concord.core.spi.PeerReport;
 import concord.core.spi.Principal;
 import concord.core.spi.StoreMemory;
 import concord.core.spi.Surroundings;
@@ -260,6 +261,13 @@ public final class LocalMember implements AutoCloseable {
                 watches.lag(),
                 observers.trail().map(trail -> trail.counts()),
                 membersIfLeader());
+    }
+
+    /// The last reports of the other members.
+    public List<PeerReport> peerReports() {
+        return engine.cluster() instanceof PeerReport.Source source
+                ? source.peerReports()
+                : List.of();
     }
 
     /// The store's memory and its limit.

@@ -2,9 +2,14 @@ package concord.raft.form;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.Concord;
+import concord.core.spi.PeerReport;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// A member's description of itself, sent to any caller.
 ///
@@ -15,6 +20,8 @@ import java.util.List;
 /// @param members the members of its cluster, as far as it knows
 /// @param membersAt the log index of that configuration, or [#NOWHERE]
 /// @param capabilities its capabilities
+/// @param version its Concord version; members of the first release report none
+/// @param time its wall-clock time; members of the first release report none
 public record Introduction(
         String node,
         String name,
@@ -22,7 +29,9 @@ public record Introduction(
         String agreed,
         List<Peer> members,
         long membersAt,
-        Capabilities capabilities) {
+        Capabilities capabilities,
+        Optional<String> version,
+        Optional<Instant> time) {
 
     /// Before every log entry.
     public static final long NOWHERE = -1;
@@ -32,7 +41,7 @@ public record Introduction(
         members = List.copyOf(members);
     }
 
-    /// An introduction without reported capabilities.
+    /// An introduction with the version and time of this process, but without capabilities.
     public Introduction(
             String node,
             String name,
@@ -40,12 +49,22 @@ public record Introduction(
             String agreed,
             List<Peer> members,
             long membersAt) {
-        this(node, name, cluster, agreed, members, membersAt, Capabilities.UNREPORTED);
+        this(
+                node,
+                name,
+                cluster,
+                agreed,
+                members,
+                membersAt,
+                Capabilities.UNREPORTED,
+                Optional.of(Concord.version()),
+                Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())));
     }
 
     /// A copy with the given capabilities.
     public Introduction with(Capabilities told) {
-        return new Introduction(node, name, cluster, agreed, members, membersAt, told);
+        return new Introduction(
+                node, name, cluster, agreed, members, membersAt, told, version, time);
     }
 
     /// Whether it belongs to a cluster.
@@ -66,6 +85,19 @@ public record Introduction(
                 .orElseGet(() -> new Peer(node, answered));
     }
 
+    /// The sender's version and clock. It read its clock between the two local times, so only a
+    /// reading outside that interval proves an offset.
+    public PeerReport report(Instant asked, Instant answered) {
+        return new PeerReport(node, version, time.map(it -> outside(it, asked, answered)));
+    }
+
+    private static Duration outside(Instant time, Instant from, Instant to) {
+        if (time.isBefore(from)) {
+            return Duration.between(from, time);
+        }
+        return time.isAfter(to) ? Duration.between(to, time) : Duration.ZERO;
+    }
+
     /// The wire form.
     public byte[] encoded() {
         ObjectNode object =
@@ -76,6 +108,8 @@ public record Introduction(
                         .put("agreed", agreed)
                         .put("membersAt", membersAt);
         capabilities.writeTo(object);
+        version.ifPresent(it -> object.put("version", it));
+        time.ifPresent(it -> object.put("timeMillis", it.toEpochMilli()));
         Json.members(object, members);
         return Json.bytes(object);
     }
@@ -90,6 +124,9 @@ public record Introduction(
                 object.path("agreed").asText(),
                 Json.members(object),
                 object.path("membersAt").asLong(NOWHERE),
-                Capabilities.read(object));
+                Capabilities.read(object),
+                Optional.ofNullable(object.path("version").textValue()),
+                Optional.ofNullable(object.get("timeMillis"))
+                        .map(it -> Instant.ofEpochMilli(it.asLong())));
     }
 }

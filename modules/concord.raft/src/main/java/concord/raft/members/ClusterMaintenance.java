@@ -1,5 +1,6 @@
 package concord.raft.members;
 
+import concord.core.spi.PeerReport;
 import concord.raft.apply.LogClock;
 import concord.raft.form.Introduction;
 import concord.raft.peer.Links;
@@ -7,6 +8,7 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,12 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Periodic maintenance of a cluster member. It synchronizes log time with the leader, so that it
 /// can continue from there if elected, replaces connections after a network partition and, on the
 /// leader, triggers the state comparison.
-public final class ClusterMaintenance implements AutoCloseable {
+public final class ClusterMaintenance implements PeerReport.Source, AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long CLOCK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -60,6 +63,7 @@ public final class ClusterMaintenance implements AutoCloseable {
     private final AtomicBoolean checking = new AtomicBoolean();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
+    private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
     private long lastProbe;
     private long askedClock;
     private long checked = System.nanoTime();
@@ -201,8 +205,25 @@ public final class ClusterMaintenance implements AutoCloseable {
 
     /// Completes with whether the expected member replied.
     private CompletableFuture<Boolean> hello(Peer peer, Duration timeout) {
+        Instant sent = Instant.ofEpochMilli(System.currentTimeMillis());
         return links.ask(peer.address(), PeerCall.HELLO, new byte[0], timeout)
-                .thenApply(told -> view.heard(peer, Introduction.read(told)));
+                .thenApply(Introduction::read)
+                .thenApply(told -> {
+                    boolean isMember = view.heard(peer, told);
+                    if (isMember) {
+                        reports.put(peer.id(), told.report(sent, Instant.now()));
+                    }
+                    return isMember;
+                });
+    }
+
+    @Override
+    public List<PeerReport> peerReports() {
+        return view.others().stream()
+                .map(Peer::id)
+                .sorted()
+                .flatMap(id -> Stream.ofNullable(reports.get(id)))
+                .toList();
     }
 
     private static String reason(Throwable failure) {

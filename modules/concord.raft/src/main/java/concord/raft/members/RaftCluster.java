@@ -7,6 +7,7 @@ import concord.core.ConcordException;
 import concord.core.ErrorCode;
 import concord.core.Member;
 import concord.core.Role;
+import concord.core.spi.PeerReport;
 import concord.raft.form.Json;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Links;
@@ -25,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// The membership API of a cluster member. Requests run locally on the leader and are forwarded to
 /// it otherwise.
-public final class RaftCluster implements Cluster {
+public final class RaftCluster implements Cluster, PeerReport.Source {
 
     private static final Duration QUICK = Duration.ofSeconds(5);
     private static final Duration LONG = Duration.ofMinutes(30);
@@ -35,12 +36,24 @@ public final class RaftCluster implements Cluster {
     private final Membership membership;
     private final Links links;
     private final Leadership leadership;
+    private final PeerReport.Source reports;
 
-    public RaftCluster(String node, Membership membership, Links links, Leadership leadership) {
+    public RaftCluster(
+            String node,
+            Membership membership,
+            Links links,
+            Leadership leadership,
+            PeerReport.Source reports) {
         this.node = node;
         this.membership = membership;
         this.links = links;
         this.leadership = leadership;
+        this.reports = reports;
+    }
+
+    @Override
+    public List<PeerReport> peerReports() {
+        return reports.peerReports();
     }
 
     @Override

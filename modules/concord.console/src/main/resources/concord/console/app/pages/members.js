@@ -1,7 +1,8 @@
 // Membership and leadership.
 import {del, get, post} from '../api/http.js';
+import {useCall} from '../lib/hooks.js';
 import {html} from '../lib/preact.js';
-import {useSession} from '../session.js';
+import {POLL_MS, useSession} from '../session.js';
 import {Action} from '../ui/action.js';
 import {Field, TypeToConfirm} from '../ui/form.js';
 import {Card, Facts, Notice, Page, Table} from '../ui/layout.js';
@@ -9,6 +10,7 @@ import {MemberTable} from '../ui/members.js';
 
 export default function Members() {
   const {status, members, isAdmin} = useSession();
+  const peers = useCall(get('/vitals'), POLL_MS).data?.peers;
   const hasNetwork = members.some(member => member.address);
   const actions = ({id, role, lag_entries}) => html`
     ${role === 'follower' && lag_entries !== null && html`<${Transfer} id=${id} />`}
@@ -24,7 +26,9 @@ export default function Members() {
     <${Page} title="Members"
       about="Writes need a majority: three members survive one failure, five survive two."
       actions=${isAdmin && hasNetwork && html`<${Compare} /><${Add} />`}>
-      <${Card}><${MemberTable} actions=${isAdmin && members.length > 1 && actions} /><//>
+      <${Card}>
+        <${MemberTable} peers=${peers} actions=${isAdmin && members.length > 1 && actions} />
+      <//>
       <${Card} title="Raft state of ${status.node}"><${Facts} items=${facts} /><//>
     <//>`;
 }

@@ -4,7 +4,8 @@ import {html} from '../lib/preact.js';
 import {useSession} from '../session.js';
 import {Badge, Table} from './layout.js';
 
-export function MemberTable({actions}) {
+/** `peers` are the reports of the other members, from the vitals. */
+export function MemberTable({peers = [], actions}) {
   const {status, members, error} = useSession();
   const isCurrent = status.members && !error;
   const isThis = member => member.id === status.node;
@@ -13,6 +14,10 @@ export function MemberTable({actions}) {
     if (member.lag_entries === null) return html`<${Badge} tone="bad">unreachable<//>`;
     return html`<${Badge} tone=${member.role === 'leader' ? 'accent' : ''}>${member.role}<//>`;
   };
+  const version = member => {
+    const report = isThis(member) ? status : peers.find(peer => peer.id === member.id);
+    return report?.version === null ? 'older' : report?.version || NONE;
+  };
   const columns = {
     Member: member =>
       html`<b>${member.id}</b> ${isThis(member) && html`<small>this member</small>`}`,
@@ -20,8 +25,7 @@ export function MemberTable({actions}) {
     Lag: ({lag_entries: lag}) =>
       isCurrent && lag !== null ? count(lag, 'entry', 'entries') : NONE,
     'Raft address': member => member.address ?? 'no network',
-    // Members do not report their versions to each other.
-    Version: member => (isThis(member) ? status.version : NONE),
+    Version: version,
     Actions: isCurrent && actions,
   };
   return html`

@@ -1,12 +1,13 @@
 // The checks of `concord doctor` that a running member can answer, with the same thresholds, and
 // checks of its recent history.
-import {count, dateTime, micros, size} from '../../lib/format.js';
+import {count, dateTime, micros, number, size} from '../../lib/format.js';
 
 const FAR_BEHIND_ENTRIES = 1000;
 const CLOCKS_APART_MS = 500;
 const EXPIRES_SOON_MS = 30 * 86_400_000;
 const SLOW_COMMIT_US = 100_000;
 const RECENT_MS = 10 * 60_000;
+const FILES_BESIDE_CONNECTIONS = 500;
 const SEE_LOG = "See the member's log for the cause.";
 
 export const EVENTS = {
@@ -31,6 +32,7 @@ export function findings(status, vitals) {
     Leader: status && leader(status),
     Quorum: status?.members && quorum(status.members),
     Lag: status?.members && lag(status.members),
+    Versions: status && vitals && versions(status, vitals.peers),
     ...(status && vitals?.samples.length && ofVitals(vitals)),
   };
   const found = Object.entries(checks).map(([check, finding]) => ({check, ...finding}));
@@ -51,7 +53,8 @@ function ofVitals(vitals) {
     Commits: commits(vitals.samples),
     Memory: memory(vitals.samples.at(-1)),
     Disk: disk(vitals.samples.at(-1).disk_free_bytes, vitals),
-    Clock: clocks(vitals.skewMs),
+    'Open files': openFiles(vitals),
+    Clocks: clocks(vitals),
     ...Object.fromEntries(certificates),
   };
 }
@@ -96,6 +99,26 @@ function lag(members) {
     : good(text);
 }
 
+/** A member on the class path does not know its version, and reports an empty one. */
+function versions({node, version, members}, peers) {
+  const all = [{id: node, version}, ...peers].filter(member => member.version !== '');
+  if (all.length < 2) return undefined;
+  const distinct = [...new Set(all.map(member => member.version))];
+  const name = each => each ?? 'an older version';
+  if (distinct.length === 1)
+    return good(
+      `${all.length === members?.length ? 'All' : all.length} members run ${name(distinct[0])}.`,
+    );
+  const groups = distinct.map(each => {
+    const ids = all.filter(member => member.version === each).map(member => member.id);
+    return `${name(each)} on ${ids.join(', ')}`;
+  });
+  return warn(
+    `Versions differ: ${groups.join('; ')}.`,
+    'Finish the upgrade, one member at a time.',
+  );
+}
+
 function elections(recent) {
   const changes = recent.filter(event => event.leader).length;
   const advice = 'Check the network between the members, and their CPU and disk load.';
@@ -129,8 +152,31 @@ function disk(free, {disk_reserve_bytes: reserve, log_max_bytes: log}) {
   return good(`${text}.`);
 }
 
-function clocks(skewMs) {
-  if (skewMs <= CLOCKS_APART_MS) return good("Agrees with this browser's clock.");
+function openFiles({open_files_max: limit, connections_max: connections}) {
+  if (limit === null) return undefined;
+  const text = `The process may open ${number(limit)} files`;
+  if (limit >= connections + FILES_BESIDE_CONNECTIONS) return good(`${text}.`);
+  return warn(
+    `${text}, too few for ${count(connections, 'connection')}.`,
+    'Raise the limit (ulimit -n, or LimitNOFILE in a systemd unit), or lower http.connections-max.',
+  );
+}
+
+function clocks({skewMs, peers}) {
+  const known = [{id: 'this member', clock_offset_ms: 0}, ...peers]
+    .filter(member => member.clock_offset_ms !== null)
+    .sort((a, b) => a.clock_offset_ms - b.clock_offset_ms);
+  const [first, last] = [known[0], known.at(-1)];
+  const apartMs = last.clock_offset_ms - first.clock_offset_ms;
+  if (apartMs > CLOCKS_APART_MS)
+    return warn(
+      `The clocks of ${first.id} and ${last.id} differ by ${micros(apartMs * 1000)}.`,
+      'Synchronise the members with NTP.',
+    );
+  if (skewMs <= CLOCKS_APART_MS)
+    return good(
+      `${known.length > 1 ? `${known.length} members` : 'This member'} and this browser agree.`,
+    );
   const text = `The member's clock and this browser's differ by ${micros(skewMs * 1000)}.`;
   return warn(text, 'Synchronise both with NTP.');
 }

@@ -39,12 +39,12 @@ export default function Overview() {
       <${Charts} vitals=${vitals.data} />
       <div class="columns">
         <div class="stack">
-          <${Card} title="Members"><${MemberTable} /><//>
+          <${Card} title="Members"><${MemberTable} peers=${vitals.data?.peers} /><//>
           <${Events} events=${vitals.data?.events ?? []} />
         </div>
         <${Card} title="Health checks">
           <ul class="checks">${found.map(Finding)}</ul>
-          <small><code>concord doctor</code> also checks the host's files, ports and limits.</small>
+          <small><code>concord doctor</code> also checks data files, ports and fsync.</small>
         <//>
       </div>
     <//>`;
@@ -58,10 +58,11 @@ function Charts({vitals}) {
   const chart = (title, format, series) => html`
     <${Chart} title=${title} format=${format} series=${series} samples=${samples} />`;
   const {store_bytes, store_max_bytes} = samples.at(-1) ?? {};
+  const rate = sample => (sample.operations * 1000) / sample.interval_ms;
   const usage = `using ${size(store_bytes)} of ${size(store_max_bytes)}`;
   return html`
     <div class="charts">
-      ${chart('Operations', number, {'per second': it => (it.operations * 1000) / it.interval_ms})}
+      ${chart('Operations', number, {'per second on this member': rate})}
       ${chart('Latency', micros, {p50: it => it.p50_us, p99: it => it.p99_us})}
       ${chart('Keys', number, {[usage]: it => it.keys})}
       ${chart('Memory', size, {[`of ${size(vitals?.heap_max_bytes)} heap`]: it => it.heap_bytes})}
