@@ -1,7 +1,7 @@
 # Shared by the scripts in this directory.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=${here%/interop/etcd}
-image=${CONCORD_IMAGE:-$root/jlink/target/image}
+image=${EXAMINED_IMAGE:-$root/jlink/target/image}
 work=${EXAMINER_DIR:-$here/target/examiners}
 server=$here/server.sh
 

@@ -4,7 +4,7 @@
 #   server.sh start-one DIR INDEX                    restart one member
 #   server.sh stop DIR [INDEX]                       stop all members, or one
 #   server.sh kill DIR [INDEX]                       the same with SIGKILL
-# SERVER_PROGRAM takes etcd's flags; the default is the one in CONCORD_IMAGE or jlink/target/image.
+# SERVER_PROGRAM takes etcd's flags; the default is the one in EXAMINED_IMAGE or jlink/target/image.
 # SERVER_CERT and SERVER_KEY enable TLS for clients.
 set -euo pipefail
 . "$(dirname "$0")/common.sh"
