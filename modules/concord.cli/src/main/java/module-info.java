@@ -16,6 +16,7 @@ module concord.cli {
     requires concord.tls; // makes certificates for development
     requires info.picocli; // commands and options, built in code without reflection
     requires java.logging; // the common backend of System.Logger and SLF4J
+    requires java.net.http; // reads etcd's JSON gateway
     requires org.snakeyaml.engine; // concord.yaml, with the line of every value
     requires static org.jspecify;
 

@@ -108,7 +108,11 @@ public final class RecoverCommand implements Callable<Integer> {
             Optional<String> owner = DataOwner.stranger(data);
             if (owner.isPresent()) {
                 throw new ConcordException.ConditionFailed(
-                        "nothing was changed: %s belongs to %s, who could not open files written by another user; run as the owner: runuser -u %2$s -- concord cluster recover …"
+                        """
+                        nothing was changed: %s belongs to %s, who could not open \
+                        files written by another user; run as the owner: \
+                        runuser -u %2$s -- concord cluster recover …\
+                        """
                                 .formatted(data, owner.get()));
             }
         } catch (IOException e) {

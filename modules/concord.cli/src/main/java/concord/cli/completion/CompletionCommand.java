@@ -16,7 +16,7 @@ public final class CompletionCommand {
     private static final String AT_FIRST_USE =
             """
 
-            # zsh autoloads this file from $fpath during the first completion; finish that completion here.
+            # zsh autoloads this file from $fpath during the first completion; finish it here.
             if [ "${funcstack[1]-}" = _concord ]; then
               _bash_complete -o default -F _complete_concord
             fi\

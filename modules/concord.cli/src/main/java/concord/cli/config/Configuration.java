@@ -36,7 +36,8 @@ public final class Configuration {
     /// `concord-…`. They are recognized by names and values that no setting has.
     private static final Pattern SERVICE_LINK =
             Pattern.compile(
-                    "CONCORD_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT(_.+)?)|PORT(_\\d+_(TCP|UDP|SCTP)(_.+)?))");
+                    "CONCORD_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT(_.+)?)"
+                            + "|PORT(_\\d+_(TCP|UDP|SCTP)(_.+)?))");
 
     private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
 

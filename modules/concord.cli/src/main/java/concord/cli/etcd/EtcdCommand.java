@@ -37,7 +37,7 @@ public final class EtcdCommand implements Callable<Integer> {
               --quota-backend-bytes, --max-txn-ops, --max-request-bytes, --auth-token-ttl
               --auto-compaction-mode, --auto-compaction-retention, --watch-progress-notify-interval
 
-            Other flags of etcd 3.4 to 3.6 are ignored and logged if that is safe, and refused if not.
+            Other flags of etcd 3.4 to 3.6 are ignored and logged, or refused if that is unsafe.
             CONCORD_* variables set the rest. CONCORD_HTTP_PORT opens Concord's own API, which the
             other commands need. --version prints the versions.
             """;

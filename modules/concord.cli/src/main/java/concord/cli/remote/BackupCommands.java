@@ -219,7 +219,11 @@ public final class BackupCommands {
         Terminal terminal = call.shell().terminal();
         terminal.err()
                 .print(
-                        "This replaces all %d keys at revision %d, and all tokens and roles, with the %d keys of cluster %s at %s. Type yes to continue: "
+                        """
+                        This replaces all %d keys at revision %d, and all tokens and \
+                        roles, with the %d keys of cluster %s at %s. Type yes to \
+                        continue:\s\
+                        """
                                 .formatted(
                                         now.keys(),
                                         now.revision(),

@@ -25,9 +25,10 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ImportCommand {
 
     private static final String FILE = "FILE";
-    private static final String IF_ABSENT = "--if-absent";
-    private static final String PREFIX = "--prefix";
-    private static final String DRY_RUN = "--dry-run";
+    private static final String RAW = "--raw";
+    static final String IF_ABSENT = "--if-absent";
+    static final String PREFIX = "--prefix";
+    static final String DRY_RUN = "--dry-run";
 
     /// The size of a batch: below any server's `batch.max` and well below its request size limit.
     private static final int BATCH = 100;
@@ -62,15 +63,21 @@ final class ImportCommand {
     }
 
     static CommandSpec spec(Shell shell) {
-        return Command.ofServer(
-                        shell, "import", "Imports entries exported by Concord or other tools.")
-                .parameter(FILE, "Input file, or '-' for standard input.")
-                .flag(IF_ABSENT, "Skips keys that already exist.")
-                .option(
-                        PREFIX,
-                        "TEXT",
-                        "Imports each field of an object as a key with this prefix.")
-                .flag(DRY_RUN, "Reads the file and writes nothing.")
+        Command command =
+                Command.ofServer(
+                                shell,
+                                "import",
+                                "Imports entries exported by Concord or other tools.")
+                        .optionalParameter(FILE, "Input file, or '-' for standard input.")
+                        .flag(IF_ABSENT, "Skips keys that already exist.")
+                        .option(
+                                PREFIX,
+                                "TEXT",
+                                "Imports each field of an object as a key with this prefix."
+                                        + " With --from-etcd, copies only the keys that have it.")
+                        .flag(DRY_RUN, "Reads the input and writes nothing.")
+                        .flag(RAW, "Keeps the values of an etcd or Consul export byte for byte.");
+        return EtcdImport.on(command)
                 .note(
                         "An entry is a JSON object with \"key\" and \"value\", as written by"
                                 + " 'export', 'list -o json' and the HTTP API. Entries may be one"
@@ -86,7 +93,23 @@ final class ImportCommand {
                 .example("concord import all.jsonl")
                 .example("echo '{\"key\": \"a\", \"value\": 1}' | concord import -")
                 .example("concord import --prefix app/ settings.json")
-                .runs(call -> new ImportCommand(call).run());
+                .example("concord import --from-etcd http://127.0.0.1:2379 --follow")
+                .runs(ImportCommand::dispatch);
+    }
+
+    private static int dispatch(Call call) throws IOException, InterruptedException {
+        if (call.flag(EtcdImport.FROM) == call.optionalParameter(FILE).isPresent()) {
+            throw new UsageException("specify either a file or " + EtcdImport.FROM);
+        }
+        if (call.flag(EtcdImport.FROM)) {
+            return new EtcdImport(call).run();
+        }
+        for (String option : EtcdImport.OPTIONS) {
+            if (call.flag(option)) {
+                throw new UsageException(option + " needs " + EtcdImport.FROM);
+            }
+        }
+        return new ImportCommand(call).run();
     }
 
     private int run() throws IOException {
@@ -100,7 +123,7 @@ final class ImportCommand {
             }
         }
         for (ImportForm form : forms) {
-            if (!form.told().isEmpty()) {
+            if (!form.told().isEmpty() && !call.flag(RAW)) {
                 call.shell().terminal().complain(name + " was read " + form.told());
             }
         }
@@ -122,7 +145,7 @@ final class ImportCommand {
         return ExitCode.OK;
     }
 
-    private static String more(long count, String what) {
+    static String more(long count, String what) {
         return count == 0 ? "" : ", " + count + " " + what;
     }
 
@@ -131,7 +154,7 @@ final class ImportCommand {
         ImportSource values = ImportSource.of(size == 0 ? in : new CountedInput(in, progress::at));
         try (progress) {
             for (byte[] json = values.next(); json != null; json = values.next()) {
-                for (ImportedLine entry : ImportedLine.parse(json, prefix)) {
+                for (ImportedLine entry : ImportedLine.parse(json, prefix, call.flag(RAW))) {
                     take(entry);
                 }
                 if (size == 0) {

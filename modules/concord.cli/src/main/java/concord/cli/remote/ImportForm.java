@@ -15,7 +15,7 @@ enum ImportForm {
     /// The output of `export`, `list -o json` and the HTTP API.
     CONCORD(""),
     /// The output of `etcdctl get -w json`, with key and value in base64.
-    ETCD("as an etcd export: keys and values were decoded"),
+    ETCD("as an etcd export: keys and values were decoded; for etcd's clients, use --raw"),
     /// The output of `consul kv export`, with the value in base64.
     CONSUL("as a Consul export: values were decoded");
 
@@ -43,7 +43,13 @@ enum ImportForm {
         return isBase64 ? Key.of(Base64.getDecoder().decode(key)) : Key.of(key);
     }
 
-    Value value(JsonFields entry) {
+    /// @param raw whether a base64 value of etcd or Consul stays bytes
+    Value value(JsonFields entry, boolean raw) {
+        if (raw && this != CONCORD) {
+            return Value.raw(
+                    Base64.getDecoder()
+                            .decode(entry.given("value").map(JsonSlice::text).orElse("")));
+        }
         return this == CONCORD
                 ? PutFields.value(entry)
                 : entry.given("value").map(it -> decoded(it.text())).orElseGet(() -> Value.of(""));

@@ -45,9 +45,11 @@ record ImportedLine(
     ///
     /// @param prefix prepended to the field names of a plain object; if absent, plain objects are
     ///   rejected
-    static List<ImportedLine> parse(byte[] json, Optional<String> prefix) throws WrongException {
+    /// @param raw whether the values of etcd and Consul stay bytes
+    static List<ImportedLine> parse(byte[] json, Optional<String> prefix, boolean raw)
+            throws WrongException {
         try {
-            return read(JsonFields.read(json, "the entry", FORM), prefix);
+            return read(JsonFields.read(json, "the entry", FORM), prefix, raw);
         } catch (ConcordException | DateTimeException | IllegalArgumentException e) {
             // The parser's "line 1" is relative to the entry, not to the file.
             throw new WrongException(
@@ -55,15 +57,19 @@ record ImportedLine(
         }
     }
 
-    private static List<ImportedLine> read(JsonFields fields, Optional<String> prefix) {
+    private static List<ImportedLine> read(
+            JsonFields fields, Optional<String> prefix, boolean raw) {
         if (!fields.has("key") && fields.has("kvs")) {
-            return all(fields.required("kvs"));
+            return all(fields.required("kvs"), raw);
+        }
+        if (prefix.isEmpty() && fields.all().size() == 1 && fields.has("header")) {
+            return List.of(); // etcdctl found no keys
         }
         if (!fields.has("key") && fields.has("data")) {
-            return all(fields.required("data").object(FORM).required("entries"));
+            return all(fields.required("data").object(FORM).required("entries"), raw);
         }
         if (prefix.isEmpty()) {
-            return List.of(read(fields));
+            return List.of(read(fields, raw));
         }
         List<ImportedLine> entries = new ArrayList<>();
         fields.all()
@@ -79,12 +85,12 @@ record ImportedLine(
         return entries;
     }
 
-    private static List<ImportedLine> all(JsonSlice entries) {
-        return entries.list().stream().map(entry -> read(entry.object(FORM))).toList();
+    private static List<ImportedLine> all(JsonSlice entries, boolean raw) {
+        return entries.list().stream().map(entry -> read(entry.object(FORM), raw)).toList();
     }
 
     /// Reads an entry. Other fields, such as revisions, are ignored: the store assigns new ones.
-    private static ImportedLine read(JsonFields fields) {
+    private static ImportedLine read(JsonFields fields, boolean raw) {
         if (!fields.has("key")) {
             throw new ConcordException.InvalidRequest(
                     fields.where()
@@ -96,7 +102,7 @@ record ImportedLine(
         return new ImportedLine(
                 form,
                 form.key(fields),
-                form.value(fields),
+                form.value(fields, raw),
                 fields.given("expires_at").map(ImportedLine::moment),
                 fields.given("ttl").filter(ttl -> !isNone(ttl)).map(JsonSlice::ttl),
                 fields.given("lease").filter(lease -> !isNone(lease)).isPresent());

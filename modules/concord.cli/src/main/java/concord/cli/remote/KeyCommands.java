@@ -9,6 +9,7 @@ import concord.core.Key;
 import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Query;
+import concord.core.Range;
 import concord.core.Touch;
 import concord.core.Touched;
 import concord.core.Value;
@@ -29,6 +30,8 @@ final class KeyCommands {
     private static final String LEASE = "--lease";
     private static final String PREVIOUS = "--previous";
     private static final String PREFIX = "--prefix";
+    private static final String FROM = "--from";
+    private static final String TO = "--to";
 
     private KeyCommands() {}
 
@@ -150,34 +153,43 @@ final class KeyCommands {
 
     private static CommandSpec delete(Shell shell) {
         Command command =
-                Command.ofServer(shell, "delete", "Deletes a key, or all keys with a prefix.")
+                Command.ofServer(
+                                shell, "delete", "Deletes a key, or all keys of a prefix or range.")
                         .optionalParameter(KEY, "The key.")
-                        .option(PREFIX, "PREFIX", "Deletes all keys with this prefix atomically.");
+                        .option(PREFIX, "PREFIX", "Deletes all keys with this prefix atomically.")
+                        .option(FROM, "KEY", "Deletes a range atomically: its start, inclusive.")
+                        .option(TO, "KEY", "The end of that range, exclusive.");
         return WriteConditions.on(command)
                 .flag(PREVIOUS, "Also prints the previous value.")
                 .note("Deleting a missing key is reported, but fails only if a condition is given.")
                 .example("concord delete greeting")
                 .example("concord delete --prefix session/")
+                .example("concord delete --from log/2025 --to log/2026")
                 .runs(KeyCommands::delete);
     }
 
     private static int delete(Call call) throws IOException {
         Optional<String> prefix = call.option(PREFIX);
         Optional<String> given = call.optionalParameter(KEY);
-        if (prefix.isPresent() == given.isPresent()) {
-            throw new UsageException("specify either a key or " + PREFIX);
+        boolean isRange = call.flag(FROM) || call.flag(TO);
+        if ((prefix.isPresent() || isRange) == given.isPresent()) {
+            throw new UsageException(
+                    "specify either a key, " + PREFIX + ", or " + FROM + " and " + TO);
         }
-        if (prefix.isPresent()) {
+        if (given.isEmpty()) {
             if (WriteConditions.isGiven(call) || call.flag(PREVIOUS)) {
                 throw new UsageException(
                         "conditions and "
                                 + PREVIOUS
                                 + " apply to a single key, not to "
-                                + PREFIX
+                                + (isRange ? "a range" : PREFIX)
                                 + "; use 'concord query --delete' to delete all keys that match a"
                                 + " condition");
             }
-            return deleteAll(call, prefix.get());
+            long deleted = isRange ? deleteRange(call) : deleteAll(call, prefix.orElseThrow());
+            call.answer()
+                    .tell("deleted " + deleted, json -> json.writeNumberField("deleted", deleted));
+            return ExitCode.OK;
         }
         Key key = Key.of(given.orElseThrow());
         Delete delete = Delete.of(key).when(WriteConditions.of(call));
@@ -199,14 +211,17 @@ final class KeyCommands {
         return ExitCode.OK;
     }
 
-    private static int deleteAll(Call call, String prefix) throws IOException {
+    private static long deleteRange(Call call) throws IOException {
+        Range range = RangeCommands.range(call);
+        return call.store().deleteRange(range).count();
+    }
+
+    private static long deleteAll(Call call, String prefix) throws IOException {
         if (prefix.isEmpty()) {
             throw new UsageException(
                     PREFIX + " is empty, which would delete every key; specify a non-empty prefix");
         }
-        long deleted = call.store().deleteWhere(Query.withPrefix(prefix));
-        call.answer().tell("deleted " + deleted, json -> json.writeNumberField("deleted", deleted));
-        return ExitCode.OK;
+        return call.store().deleteWhere(Query.withPrefix(prefix));
     }
 
     private static CommandSpec touch(Shell shell) {

@@ -35,7 +35,8 @@ class CsvCellsTest {
 
     private static ImportedLine read(byte[] file) throws Exception {
         byte[] json = ImportSource.of(new ByteArrayInputStream(file)).next();
-        return ImportedLine.parse(json == null ? new byte[0] : json, Optional.empty()).getFirst();
+        return ImportedLine.parse(json == null ? new byte[0] : json, Optional.empty(), false)
+                .getFirst();
     }
 
     private static void comesBack(Key key, Value value) throws Exception {

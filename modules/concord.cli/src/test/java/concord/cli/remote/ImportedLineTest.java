@@ -31,7 +31,7 @@ class ImportedLineTest {
     private static List<ImportedLine> all(String json, @Nullable String prefix)
             throws ImportedLine.WrongException {
         return ImportedLine.parse(
-                json.getBytes(StandardCharsets.UTF_8), Optional.ofNullable(prefix));
+                json.getBytes(StandardCharsets.UTF_8), Optional.ofNullable(prefix), false);
     }
 
     private static List<Put> puts(String json, @Nullable String prefix) throws Exception {
@@ -65,6 +65,11 @@ class ImportedLineTest {
         assertEquals(
                 Value.raw(new byte[] {(byte) 0xff}),
                 parse("{\"key\":\"db\",\"flags\":0,\"value\":\"/w==\"}").value());
+    }
+
+    @Test
+    void an_empty_export_of_etcd_has_no_entries() throws Exception {
+        assertEquals(List.of(), puts("{\"header\":{\"revision\":1}}", null));
     }
 
     @Test
