@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Serves `/metrics` on a dedicated port.
+/// Serves `/metrics` and the [HealthProbes] on a dedicated port.
 final class MetricsPage implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord");
@@ -23,18 +23,20 @@ final class MetricsPage implements AutoCloseable {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
+private static final int UNAVAILABLE = 503;
     private static final int NO_BODY = -1;
     private static final int TYPICAL_BYTES = 64 << 10;
 
     private final HttpServer server;
     private final OperatorPage page;
+private final HealthProbes probes = new HealthProbes();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private MetricsPage(HttpServer server, OperatorPage page) {
         this.server = server;
         this.page = page;
         server.setExecutor(threads);
-        server.createContext("/", exchange -> answer(exchange, page));
+        server.createContext("/", this::answer);
         server.start();
     }
 
@@ -69,9 +71,13 @@ final class MetricsPage implements AutoCloseable {
                 + page.path();
     }
 
-    private static void answer(HttpExchange exchange, OperatorPage page) throws IOException {
+    HealthProbes probes() { return probes; }
+
+private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            if (!exchange.getRequestURI().getPath().equals(page.path())) {
+            String path = exchange.getRequestURI().getPath();
+boolean isProbe = HealthProbes.PATHS.contains(path);
+if (!isProbe && !path.equals(page.path())) {
                 exchange.sendResponseHeaders(NOT_FOUND, NO_BODY);
                 return;
             }
@@ -81,7 +87,8 @@ final class MetricsPage implements AutoCloseable {
                 exchange.sendResponseHeaders(METHOD_NOT_ALLOWED, NO_BODY);
                 return;
             }
-            String type =
+            if (isProbe) { probe(exchange, head); return; }
+String type =
                     page.mediaType(
                             Optional.ofNullable(exchange.getRequestHeaders().getFirst("Accept")));
             exchange.getResponseHeaders().set("Content-Type", type);
@@ -97,6 +104,14 @@ final class MetricsPage implements AutoCloseable {
             bytes.writeTo(exchange.getResponseBody());
         }
     }
+
+private void probe(HttpExchange exchange, boolean head) throws IOException {
+boolean passes = probes.passes(exchange.getRequestURI());
+byte[] body = ("{\"health\":\"" + passes + "\"}").getBytes(StandardCharsets.UTF_8);
+exchange.getResponseHeaders().set("Content-Type", "application/json");
+exchange.sendResponseHeaders(passes ? OK : UNAVAILABLE, head ? NO_BODY : body.length);
+if (!head) { exchange.getResponseBody().write(body); }
+}
 
     @Override
     public void close() {
