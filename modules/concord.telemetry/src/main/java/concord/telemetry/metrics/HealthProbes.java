@@ -26,7 +26,9 @@ final class HealthProbes {
         if (opened == null) {
             return false;
         }
-        boolean local = probe.getPath().equals("/livez") || String.valueOf(probe.getQuery()).contains("serializable=true");
+        boolean local =
+                probe.getPath().equals("/livez")
+                        || String.valueOf(probe.getQuery()).contains("serializable=true");
         try {
             var _ = opened.reading(local ? Consistency.EVENTUAL : Consistency.STRONG).get("health");
             return true;

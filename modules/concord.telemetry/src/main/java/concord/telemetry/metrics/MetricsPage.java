@@ -23,13 +23,13 @@ final class MetricsPage implements AutoCloseable {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
-private static final int UNAVAILABLE = 503;
+    private static final int UNAVAILABLE = 503;
     private static final int NO_BODY = -1;
     private static final int TYPICAL_BYTES = 64 << 10;
 
     private final HttpServer server;
     private final OperatorPage page;
-private final HealthProbes probes = new HealthProbes();
+    private final HealthProbes probes = new HealthProbes();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private MetricsPage(HttpServer server, OperatorPage page) {
@@ -71,13 +71,15 @@ private final HealthProbes probes = new HealthProbes();
                 + page.path();
     }
 
-    HealthProbes probes() { return probes; }
+    HealthProbes probes() {
+        return probes;
+    }
 
-private void answer(HttpExchange exchange) throws IOException {
+    private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
-boolean isProbe = HealthProbes.PATHS.contains(path);
-if (!isProbe && !path.equals(page.path())) {
+            boolean isProbe = HealthProbes.PATHS.contains(path);
+            if (!isProbe && !path.equals(page.path())) {
                 exchange.sendResponseHeaders(NOT_FOUND, NO_BODY);
                 return;
             }
@@ -87,8 +89,11 @@ if (!isProbe && !path.equals(page.path())) {
                 exchange.sendResponseHeaders(METHOD_NOT_ALLOWED, NO_BODY);
                 return;
             }
-            if (isProbe) { probe(exchange, head); return; }
-String type =
+            if (isProbe) {
+                probe(exchange, head);
+                return;
+            }
+            String type =
                     page.mediaType(
                             Optional.ofNullable(exchange.getRequestHeaders().getFirst("Accept")));
             exchange.getResponseHeaders().set("Content-Type", type);
@@ -105,13 +110,15 @@ String type =
         }
     }
 
-private void probe(HttpExchange exchange, boolean head) throws IOException {
-boolean passes = probes.passes(exchange.getRequestURI());
-byte[] body = ("{\"health\":\"" + passes + "\"}").getBytes(StandardCharsets.UTF_8);
-exchange.getResponseHeaders().set("Content-Type", "application/json");
-exchange.sendResponseHeaders(passes ? OK : UNAVAILABLE, head ? NO_BODY : body.length);
-if (!head) { exchange.getResponseBody().write(body); }
-}
+    private void probe(HttpExchange exchange, boolean head) throws IOException {
+        boolean passes = probes.passes(exchange.getRequestURI());
+        byte[] body = ("{\"health\":\"" + passes + "\"}").getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(passes ? OK : UNAVAILABLE, head ? NO_BODY : body.length);
+        if (!head) {
+            exchange.getResponseBody().write(body);
+        }
+    }
 
     @Override
     public void close() {

@@ -53,23 +53,25 @@ class MetricsPageTest {
     }
 
     @Test
-void probes_pass_only_while_the_member_is_open() throws Exception {
-try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
-assertProbes(503, page);
-try (Concord concord = Concord.inMemory(SILENT)) {
-page.probes().serving(concord.store());
-assertProbes(200, page);
-}
-assertProbes(503, page);
-}}
+    void probes_pass_only_while_the_member_is_open() throws Exception {
+        try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
+            assertProbes(503, page);
+            try (Concord concord = Concord.inMemory(SILENT)) {
+                page.probes().serving(concord.store());
+                assertProbes(200, page);
+            }
+            assertProbes(503, page);
+        }
+    }
 
-private static void assertProbes(int status, MetricsPage page) throws Exception {
-for (String path : List.of("/health?serializable=true", "/livez", "/readyz")) {
-URI probe = URI.create(page.address()).resolve(path);
-assertEquals(status, send(HttpRequest.newBuilder(probe)).statusCode(), path);
-}}
+    private static void assertProbes(int status, MetricsPage page) throws Exception {
+        for (String path : List.of("/health?serializable=true", "/livez", "/readyz")) {
+            URI probe = URI.create(page.address()).resolve(path);
+            assertEquals(status, send(HttpRequest.newBuilder(probe)).statusCode(), path);
+        }
+    }
 
-@Test
+    @Test
     void there_is_nothing_else() throws Exception {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             URI address = URI.create(page.address());
