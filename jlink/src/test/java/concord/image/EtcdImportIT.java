@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,16 +107,12 @@ class EtcdImportIT {
         etcd.run("auth enable");
         String root = " --user root:secret";
         etcd = new Etcdctl(directory, etcd.options() + root);
-        long lease = grant(etcd, 12);
+        long lease = grant(etcd, 600);
         etcd.run("put app/leased v --lease " + Long.toHexString(lease));
         Server follower = follow(etcd, " --prefix app/ --etcd-user root:secret");
-        Await.until("the lease is copied", () -> store.leases().get(lease).isPresent());
-        Instant expiry = store.leases().get(lease).orElseThrow().expiresAt();
+        assertEquals(List.of(Key.of("app/leased")), store.leases().keys(lease));
 
         restartEtcd(ports.get(1), false).run("del app/old" + root);
-        Await.until(
-                "the lease is renewed while etcd is unreachable",
-                () -> store.leases().get(lease).orElseThrow().expiresAt().isAfter(expiry));
         restartEtcd(port, false);
         Await.until("the missed delete is applied", () -> store.get("app/old").isEmpty());
         etcd.run("lease revoke " + Long.toHexString(lease));
@@ -137,6 +134,22 @@ class EtcdImportIT {
         restartEtcd(port, false);
 
         assertEnds(follower, 1, "up to revision 4, but the copy is at revision 3");
+    }
+
+    @Test
+    @Tag("long")
+    void renews_leases_while_etcd_is_unreachable() throws Exception {
+        Etcdctl etcd = restartEtcd(port, false);
+        follow(etcd, "");
+        long lease = grant(etcd, 60);
+        Await.until("the lease is copied", () -> store.leases().get(lease).isPresent());
+        Instant expiry = store.leases().get(lease).orElseThrow().expiresAt();
+
+        etcds.getLast().kill().end();
+
+        Await.until(
+                "the lease is renewed while etcd is unreachable",
+                () -> store.leases().get(lease).orElseThrow().expiresAt().isAfter(expiry));
     }
 
     /// Starts an import, and writes two keys to see that it has loaded and is following.
