@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,7 +85,7 @@ final class CopiedLeases implements AutoCloseable {
         for (long id : Set.copyOf(renewals.keySet())) {
             // The list is one member's view; the TTL comes from the leader.
             if (!listed.contains(id) && source.ttl(id).isEmpty()) {
-                renewals.remove(id).cancel(false);
+                Objects.requireNonNull(renewals.remove(id)).cancel(false);
                 lost.remove(id);
             } else if (lost.contains(id)) {
                 throw new IOException(

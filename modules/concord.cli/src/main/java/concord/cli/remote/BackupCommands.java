@@ -222,7 +222,7 @@ public final class BackupCommands {
                         """
                         This replaces all %d keys at revision %d, and all tokens and \
                         roles, with the %d keys of cluster %s at %s. Type yes to \
-                        continue:\s\
+                        continue: \
                         """
                                 .formatted(
                                         now.keys(),
