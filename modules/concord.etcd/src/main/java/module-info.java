@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @provides concord.core.spi.EndpointProvider the server
 @NullMarked
-@SuppressWarnings("module") // concord.reliability is compiled later
+
 module concord.etcd {
     requires com.fasterxml.jackson.databind; // the JSON gateway
     requires com.google.protobuf; // the messages
@@ -18,8 +18,7 @@ module concord.etcd {
     requires java.naming; // parses the subject of a client certificate
     requires static org.jspecify; // null contracts, checked at compile time only
 
-    exports concord.etcd.pb to
-            concord.reliability; // its clients
+    
 
     opens concord.etcd.pb to
             com.google.protobuf; // field access by descriptor

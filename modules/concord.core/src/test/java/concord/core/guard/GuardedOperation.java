@@ -1,5 +1,7 @@
 package concord.core.guard;
 
+import concord.core.CountedRange;
+import concord.core.DeleteRange;
 import static concord.core.auth.Permission.ADMIN;
 import static concord.core.auth.Permission.DELETE;
 import static concord.core.auth.Permission.READ;
@@ -146,7 +148,10 @@ record GuardedOperation(String name, Scope scope, Set<Permission> needs, Call ca
                         (store, on) -> store.stream(on.query()).forEach(_ -> {})),
                 keys("query count", of(READ), (store, on) -> store.count(on.query())),
                 keys("explain", of(READ), (store, on) -> store.explain(on.query())),
-                keys("deleteWhere", of(DELETE, READ), (store, on) -> store.deleteWhere(on.query())),
+                keys("deleteRange", of(DELETE), (store, on) -> store.deleteRange(on.range())),
+keys("nested range delete with previous", of(DELETE, READ), (store, on) -> store.txn(Txn.of().otherwise(Txn.of(DeleteRange.of(on.range()).returningPrevious())))),
+keys("counted range", of(READ), (store, on) -> store.txn(Txn.of(new CountedRange(on.range())))),
+keys("deleteWhere", of(DELETE, READ), (store, on) -> store.deleteWhere(on.query())),
                 keys(
                         "watch",
                         of(READ),

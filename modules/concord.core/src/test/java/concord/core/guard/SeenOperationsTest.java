@@ -136,7 +136,8 @@ class SeenOperationsTest {
         assertThrows(
                 ConcordException.Unauthorized.class, () -> concord.admit(Optional.empty(), THERE));
         kinds.add(recorder.last().kind());
-        assertEquals(EnumSet.allOf(OperationKind.class), kinds);
+        var onlyOfEtcd = EnumSet.range(OperationKind.USER_PUT, OperationKind.AUTH_DISABLE);
+assertEquals(EnumSet.complementOf(onlyOfEtcd), kinds);
     }
 
     @Test

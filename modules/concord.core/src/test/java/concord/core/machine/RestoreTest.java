@@ -233,7 +233,7 @@ class RestoreTest {
         byte[] file = backup(source);
         long then = source.machine.timeMillis();
         long now = then + 86_400_000;
-        target.machine.apply(new Position(1, 0, now), List.of());
+        target.machine.apply(new Position(1, 0, now), target.format, List.of());
         List<Pending<Reply>> steps = Driver.pending(steps(file, 1_000));
         target.machine.apply(new Position(1, 1, now), steps);
         Lease later = target.machine.lease(lease.id()).orElseThrow();
