@@ -36,11 +36,12 @@ final class Server implements AutoCloseable {
         this.process = process;
         this.out = new CompletableFuture<>();
         this.err = new CompletableFuture<>();
-        Thread.startVirtualThread(() -> {
+        // A virtual thread would hold its carrier while it reads a pipe.
+Thread.ofPlatform().daemon().start(() -> {
             read(process.inputReader(StandardCharsets.UTF_8), out);
             banner.completeExceptionally(new IllegalStateException("no banner"));
         });
-        Thread.startVirtualThread(() -> read(process.errorReader(StandardCharsets.UTF_8), err));
+        Thread.ofPlatform().daemon().start(() -> read(process.errorReader(StandardCharsets.UTF_8), err));
     }
 
     /// Runs `bin/concord`.

@@ -1,5 +1,9 @@
 package concord.image;
 
+import java.util.HashMap;
+import java.net.URI;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +19,7 @@ import java.util.Map;
 public final class Training {
 
     private static final int ROUNDS = 200;
+private static final Map<String, String> QUICK_START = Map.of("CONCORD_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     private Training() {}
 
@@ -62,14 +67,24 @@ public final class Training {
         }
     }
 
-    private static void run(Path image, Path cache, Path directory) {
-        try (Server server =
-                Server.run(
-                        image.resolve("bin/concord"),
-                        directory,
-                        Map.of("CONCORD_JAVA_OPTS", "-XX:AOTCacheOutput=" + cache),
-                        List.of("start", "--http-port", "0"))) {
-            exercise(server);
+    /// Trains a member of a cluster, because a standalone one loads almost nothing of Ratis.
+private static void run(Path image, Path cache, Path directory) throws IOException {
+Path concord = image.resolve("bin/concord");
+List<Integer> ports = freePorts();
+Map<String, String> environment = new HashMap<>();
+environment.put("CONCORD_JAVA_OPTS", "-XX:AOTCacheOutput=" + cache);
+if (Files.readString(image.resolve("release")).contains("concord.etcd")) {
+environment.put("CONCORD_ETCD_PORT", "0");
+}
+try (Server peer = Server.run(concord, directory, QUICK_START, member(1, ports, "10s"));
+Server server = Server.run(concord, directory, environment, member(0, ports, "2s"))) {
+peer.banner();
+exercise(server);
+List<String> put = List.of("put", "grpc", "1", "--endpoint", server.address().toString());
+try (Server command = Server.run(concord, directory, QUICK_START, put)) {
+command.end();
+}
+peer.kill();
             Server.End end = server.terminate().end();
             if (end.code() != 0) {
                 throw new IllegalStateException("training ended with " + end);
@@ -77,7 +92,19 @@ public final class Training {
         }
     }
 
-    private static void exercise(Server server) {
+    private static List<Integer> freePorts() throws IOException {
+InetAddress loopback = InetAddress.getLoopbackAddress();
+try (var one = new ServerSocket(0, 1, loopback); var two = new ServerSocket(0, 1, loopback)) {
+return List.of(one.getLocalPort(), two.getLocalPort());
+}
+}
+
+/// The timeouts are generous, because a busy build machine must not fail the training.
+private static List<String> member(int index, List<Integer> ports, String electionTimeout) {
+return List.of("start", "--http-port=0", "--node-id=n" + index, "--data-dir=data" + index, "--raft-port=" + ports.get(index), "--raft-election-timeout=" + electionTimeout, "--limits-operation-timeout=25s", "--cluster-members=n0@127.0.0.1:%d,n1@127.0.0.1:%d".formatted(ports.get(0), ports.get(1)));
+}
+
+private static void exercise(Server server) {
         try (HttpApi api = new HttpApi(server.address())) {
             for (int i = 0; i < ROUNDS; i++) {
                 String key = "training/" + i;
