@@ -95,11 +95,15 @@ Thread.ofPlatform().daemon().start(() -> {
 
     /// Returns the server's URL.
     URI address() {
+return addresses().getFirst();
+}
+
+/// Returns the URLs of all its endpoints, that of HTTP first.
+List<URI> addresses() {
         return banner().lines()
                 .filter(line -> line.startsWith(LISTENS))
                 .map(line -> URI.create(line.substring(LISTENS.length())))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the banner has no address"));
+                .toList();
     }
 
     /// The id of the process.

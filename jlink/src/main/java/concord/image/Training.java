@@ -80,6 +80,7 @@ try (Server peer = Server.run(concord, directory, QUICK_START, member(1, ports, 
 Server server = Server.run(concord, directory, environment, member(0, ports, "2s"))) {
 peer.banner();
 exercise(server);
+server.addresses().stream().skip(1).forEach(Training::exerciseEtcd);
 List<String> put = List.of("put", "grpc", "1", "--endpoint", server.address().toString());
 try (Server command = Server.run(concord, directory, QUICK_START, put)) {
 command.end();
@@ -118,7 +119,19 @@ private static void exercise(Server server) {
         }
     }
 
-    private static void expect(int status, HttpApi.Answer answer) {
+    private static void exerciseEtcd(URI address) {
+String key = "{\"key\":\"YQ==\"}";
+String txn = "{\"compare\":[%s],\"success\":[{\"request_put\":%s}]}".formatted(key, key);
+try (HttpApi api = new HttpApi(address)) {
+expect(200, api.etcd("kv/txn", txn));
+expect(200, api.etcd("watch", "{\"create_request\":{}} {\"cancel_request\":{}}"));
+for (String method : List.of("kv/put", "kv/range", "kv/deleterange", "lease/grant", "lease/keepalive", "cluster/member/list", "maintenance/status")) {
+expect(200, api.etcd(method, key));
+}
+}
+}
+
+private static void expect(int status, HttpApi.Answer answer) {
         if (answer.status() != status) {
             throw new IllegalStateException("expected " + status + ", got " + answer);
         }

@@ -89,7 +89,8 @@ final class Announcer implements AutoCloseable {
 
     @Override
     public void close() {
-        if (thread instanceof Thread running) {
+        Thread running = thread;
+if (running != null) {
             running.interrupt();
         }
     }

@@ -1,5 +1,6 @@
 package concord.etcd;
 
+import concord.core.request.LeaseRequest;
 import concord.core.Consistency;
 import concord.core.CountedPage;
 import concord.core.CountedRange;
@@ -58,7 +59,7 @@ final class Client {
     }
 
     /// The member as this caller may use it.
-    synchronized AccessFace access() {
+    AccessFace access() {
         // A stream that was opened anonymously must notice that authentication was turned on.
         if (access == null || access.token().isEmpty()) {
             access = (AccessFace) logins.admit(call);
@@ -79,7 +80,15 @@ final class Client {
     }
 
     <R> R ask(Request<R> request, Consistency level) {
-        AccessFace face = access();
+        return ask(access(), request, level);
+}
+
+/// Reads or renews a lease, for which its id is credential enough unless `auth.enabled` is on.
+<R> R askOpenly(LeaseRequest<R> request) {
+return ask((AccessFace) logins.admitOpenly(call), request, Consistency.STRONG);
+}
+
+private <R> R ask(AccessFace face, Request<R> request, Consistency level) {
         Duration limit = face.context().timeout();
         Duration timeout = call.remaining().filter(it -> it.compareTo(limit) < 0).orElse(limit);
         return face.handler().handle(request, new Context(Optional.of(level), timeout));

@@ -90,7 +90,7 @@ record LeaseService(Node node) {
 
     private Message renew(Client client, long id) {
         try {
-            return response(id, seconds(client.ask(new LeaseRequest.KeepAlive(id)))).build();
+            return response(id, seconds(client.askOpenly(new LeaseRequest.KeepAlive(id)))).build();
         } catch (ConcordException.NotFound e) {
             return response(id, 0).build();
         }
@@ -103,7 +103,7 @@ record LeaseService(Node node) {
 
     private Message timeToLive(Client client, LeaseTimeToLiveRequest request) {
         long id = request.getID();
-        Optional<Lease> lease = client.ask(new LeaseRequest.Get(id));
+        Optional<Lease> lease = client.askOpenly(new LeaseRequest.Get(id));
         if (lease.isEmpty()) {
             return response(id, -1).build();
         }

@@ -39,9 +39,9 @@ final class Passwords {
                 .build();
     }
 
-    /// Signs a claim. The proof is valid only if the password is right.
-    static byte[] prove(String password, StoredPassword stored, String claim) {
-        return masked(key(password, stored), stored, claim);
+    /// Signs a claim. The proof is valid only if the key is that of the right password.
+static byte[] prove(byte[] key, StoredPassword stored, String claim) {
+        return masked(key, stored, claim);
     }
 
     static boolean verify(byte[] proof, StoredPassword stored, String claim) {
@@ -51,7 +51,8 @@ final class Passwords {
                         stored.getVerifier().toByteArray());
     }
 
-    private static byte[] key(String password, StoredPassword stored) {
+    /// Derives the key of a password, which is slow by design.
+static byte[] key(String password, StoredPassword stored) {
         var spec =
                 new PBEKeySpec(
                         password.toCharArray(),

@@ -24,10 +24,17 @@ record User(Token token, boolean isRoot, List<KeyPermission> permissions) implem
     static final Comparator<KeyPermission> BY_KEY =
             Comparator.comparing(KeyPermission::getKey, Keys.ORDER);
 
-    static User of(String name, StoredAccounts accounts) {
+    /// The caller of a method that needs no credentials.
+static final User ANYONE = new User(token(id(""), "anyone"), true, List.of());
+
+private static Token token(String id, String name) {
+return new Token(id, name, List.of("etcd"), Instant.EPOCH, Optional.empty());
+}
+
+static User of(String name, StoredAccounts accounts) {
         List<String> roles = accounts.getUsersOrThrow(name).getRolesList();
         return new User(
-                new Token(id(name), name, List.of("etcd"), Instant.EPOCH, Optional.empty()),
+                token(id(name), name),
                 roles.contains(ROOT),
                 roles.stream()
                         .map(it -> accounts.getRolesOrDefault(it, StoredRole.getDefaultInstance()))

@@ -1,5 +1,6 @@
 package concord.etcd;
 
+import java.util.function.LongSupplier;
 import com.google.protobuf.ByteString;
 import concord.etcd.pb.StoredPassword;
 import concord.etcd.pb.StoredUser;
@@ -19,11 +20,13 @@ record UserToken(String user, long issuedMillis, ByteString proof) {
     private static final Pattern FORM =
             Pattern.compile("ccd_([\\w-]{43})\\.(\\d{1,18})\\.((?:\\p{XDigit}{2}){1,255})");
 
-    static UserToken issue(String user, String password, StoredPassword stored, long nowMillis) {
+    static UserToken issue(String user, String password, StoredPassword stored, LongSupplier clock) {
+byte[] key = Passwords.key(password, stored);
+long nowMillis = clock.getAsLong();
         return new UserToken(
                 user,
                 nowMillis,
-                ByteString.copyFrom(Passwords.prove(password, stored, claim(user, nowMillis))));
+                ByteString.copyFrom(Passwords.prove(key, stored, claim(user, nowMillis))));
     }
 
     static Optional<UserToken> parse(String text) {

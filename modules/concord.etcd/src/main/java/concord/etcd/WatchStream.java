@@ -93,8 +93,8 @@ final class WatchStream implements AutoCloseable {
         switch (request.getRequestCase()) {
             case CREATE_REQUEST -> create(request.getCreateRequest());
             case CANCEL_REQUEST -> {
-                if (watches.get(request.getCancelRequest().getWatchId())
-                        instanceof OpenWatch watch) {
+                OpenWatch watch = watches.get(request.getCancelRequest().getWatchId());
+if (watch != null) {
                     cancel(watch, WatchResponse.newBuilder());
                 }
             }

@@ -79,7 +79,7 @@ assertThrows(ConcordException.Unauthorized.class, () -> etcd.concord.admit(Optio
 void anAlteredOrExpiredTokenIsInvalid() {
 UserToken valid = UserToken.parse(etcd.token).orElseThrow();
 StoredPassword stored = new Accounts(new Node(etcd.concord)).read(Consistency.STRONG).storedUser("app").getPassword();
-for (UserToken invalid : List.of(new UserToken("root", valid.issuedMillis(), valid.proof()), new UserToken("app", valid.issuedMillis() + 1, valid.proof()), UserToken.issue("app", "wrong", stored, valid.issuedMillis()), UserToken.issue("app", "pä ss", stored, 1))) {
+for (UserToken invalid : List.of(new UserToken("root", valid.issuedMillis(), valid.proof()), new UserToken("app", valid.issuedMillis() + 1, valid.proof()), UserToken.issue("app", "wrong", stored, valid::issuedMillis), UserToken.issue("app", "pä ss", stored, () -> 1))) {
 etcd.token = invalid.text();
 assertEquals(INVALID, etcd.error("kv/range", "{'key':<a>}"));
 }
@@ -103,5 +103,14 @@ assertEquals("user.put etcd:root - ok", etcd.observed.peek());
 etcd.observed.clear();
 assertEquals(DENIED, etcd.error("auth/user/delete", "{'name':'root'}"));
 assertEquals(List.of("user.drop etcd:root etcd:app FORBIDDEN"), List.copyOf(etcd.observed));
+}
+
+@Test
+void aLeaseIsRenewedWithoutCredentialsButItsKeysAreHidden() {
+etcd.call("lease/grant", "{'ID':1,'TTL':600}");
+etcd.token = "expired";
+assertEquals(600, etcd.stream("lease/keepalive", "{'ID':1}").next().path("TTL").asInt());
+assertEquals(INVALID, etcd.error("lease/timetolive", "{'ID':1,'keys':true}"));
+assertEquals(INVALID, etcd.error("lease/revoke", "{'ID':1}"));
 }
 }

@@ -1,5 +1,6 @@
 package concord.etcd;
 
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
@@ -58,6 +59,11 @@ call("auth/status", "");
 private final class Recorder implements Observer, OperationObserver {
 @Override
 public void on(Event event) {}
+
+@Override
+public Optional<OperationObserver> operations() {
+return Optional.of(this);
+}
 
 @Override
 public boolean hears(OperationKind kind) {

@@ -108,7 +108,8 @@ final class History {
     }
 
     void requireReadable(long revision, long visible) {
-        if (unreadable(revision, visible) instanceof Reply.Failure failure) {
+        Reply.Failure failure = unreadable(revision, visible);
+if (failure != null) {
             throw failure.exception();
         }
     }

@@ -65,8 +65,8 @@ final class TxnInterpreter {
             if (failure != null) {
                 return failure;
             }
-            if (step instanceof Mutation<?> mutation
-                    && state.entries.get(mutation.key()) instanceof Chain chain) {
+            Chain chain = step instanceof Mutation<?> it ? state.entries.get(it.key()) : null;
+if (chain != null) {
                 written.add(chain);
             }
         }

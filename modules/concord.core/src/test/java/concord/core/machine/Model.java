@@ -403,7 +403,8 @@ final class Model {
         TreeMap<Key, Entry> before = new TreeMap<>(entries);
         List<Operation> steps = steps(txn).toList();
         for (Operation step : steps) {
-            if (obstacle(step) instanceof Reply obstacle) {
+            Reply obstacle = obstacle(step);
+if (obstacle != null) {
                 return obstacle;
             }
         }
