@@ -14,6 +14,8 @@
   <description>Tests a cluster under process, network, clock and disk faults; not in the image</description>
 
   <properties>
+    <!-- Guava has annotations that are not on the module path; generated messages are Serializable. -->
+    <compiler.lint>all,-classfile,-serial</compiler.lint>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -36,6 +38,18 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>thirdparty-grpc-netty</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>thirdparty-grpc-protobuf</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>thirdparty-grpc-stub</artifactId>
     </dependency>
     <!-- For build order: the tests run the image. -->
     <dependency>
@@ -73,6 +87,26 @@
 
   <build>
     <plugins>
+      <!-- The messages of the etcd port, which concord.etcd does not export. -->
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <version>${protobuf.plugin.version}</version>
+        <configuration>
+          <protocVersion>${protobuf.version}</protocVersion>
+          <ignoreProjectDependencies>true</ignoreProjectDependencies>
+          <sourceDirectories>
+            <sourceDirectory>${maven.multiModuleProjectDirectory}/modules/concord.etcd/src/main/protobuf</sourceDirectory>
+          </sourceDirectories>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Copies the module path to target/modules and the agent to target/agent. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

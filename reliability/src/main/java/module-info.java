@@ -6,5 +6,11 @@ import org.jspecify.annotations.NullMarked;
 module concord.reliability {
     requires com.fasterxml.jackson.databind; // what the agent beside a member speaks
     requires concord.testkit; // decides whether a history is linearizable
+    requires io.grpc.netty.shaded; // connects to the etcd port
+    requires io.grpc.protobuf; // marshals its messages
+    requires io.grpc.stub; // makes its calls
     requires static org.jspecify;
+
+    opens concord.etcd.pb to
+            com.google.protobuf; // prints messages
 }

@@ -69,6 +69,7 @@ public final class Main {
         return new World.Config(
                 plan.members(),
                 plan.image(),
+                plan.hasEtcd(),
                 here.resolve("target/agent/concord-reliability-agent.jar"),
                 here.resolve("src/main/c/faults.c"),
                 plan.directory(),

@@ -78,11 +78,15 @@ final class Period {
                 new Workload(
                         prefix,
                         from.get(),
+                        plan.hasEtcd(),
                         world.machines(),
                         recording,
                         report.tally(),
                         random.split());
         Waiting.pass(CALM);
+        if (!Waiting.until(workload::isUnderWay, OPENING)) {
+            report.anomaly("a client could not write before the faults began");
+        }
         inject(faults);
         awaitService();
         Waiting.pass(CALM);

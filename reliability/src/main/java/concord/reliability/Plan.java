@@ -1,6 +1,7 @@
 package concord.reliability;
 
 import concord.reliability.fault.FaultKind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -120,5 +121,14 @@ record Plan(
 
     private static <E extends Enum<E>> E constant(Class<E> type, String name) {
         return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /// Whether every build in the run can open an etcd port.
+    boolean hasEtcd() {
+        return hasEtcd(image) && otherImage.map(other -> hasEtcd(other)).orElse(true);
+    }
+
+    private static boolean hasEtcd(Path image) {
+        return Files.exists(image.resolve("etcd/bin/etcd"));
     }
 }

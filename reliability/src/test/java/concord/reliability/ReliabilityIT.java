@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,10 @@ class ReliabilityIT {
         End end = run(all.toArray(String[]::new));
         assertEquals(0, end.code(), end.said());
         assertTrue(end.said().contains("reread the keys of"), end.said());
+        assertTrue(end.said().contains("etcd watch revision"), end.said());
+        assertTrue(
+                Pattern.compile("etcd (put|delete|bulk|cas|txn) ok").matcher(end.said()).find(),
+                end.said());
     }
 
     @Test

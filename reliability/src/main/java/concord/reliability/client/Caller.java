@@ -26,6 +26,7 @@ final class Caller implements Runnable {
     private final Tally tally;
     private final RandomGenerator random;
     private volatile boolean stopped;
+    private volatile boolean hasWritten;
 
     Caller(
             String name,
@@ -42,6 +43,10 @@ final class Caller implements Runnable {
         this.recording = recording;
         this.tally = tally;
         this.random = random;
+    }
+
+    boolean hasWritten() {
+        return hasWritten;
     }
 
     void stop() {
@@ -74,12 +79,12 @@ final class Caller implements Runnable {
                 return true;
             }
             String code = answer.path("code").asText();
-            tally.refused(call.kind(), code, answer.path("message").asText());
+            tally.refused(label(call), code, answer.path("message").asText());
             if (!code.equals("OVERLOADED")) {
                 unknown(call, start);
             }
         } catch (IOException e) {
-            tally.count(call.kind(), "no answer");
+            tally.count(label(call), "no answer");
             unknown(call, start);
         }
         return false;
@@ -90,6 +95,9 @@ final class Caller implements Runnable {
         Map<String, Long> revisions = call.revisions(answer);
         told.seen().forEach((key, value) -> mix.saw(key, value, revisions.getOrDefault(key, 0L)));
         boolean wrote = told.done() && !call.ask().writes().isEmpty();
+        if (wrote) {
+            hasWritten = true;
+        }
         recording.add(
                 new Recorded(
                         name,
@@ -101,7 +109,11 @@ final class Caller implements Runnable {
                         Optional.of(told),
                         wrote ? call.revision(answer) : 0,
                         revisions));
-        tally.count(call.kind(), told.done() ? "ok" : "not done");
+        tally.count(label(call), told.done() ? "ok" : "not done");
+    }
+
+    private String label(Call call) {
+        return line.protocol().label(call.kind());
     }
 
     private void unknown(Call call, long start) {

@@ -13,7 +13,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /// A connection to a member's agent. Not thread-safe.
-public final class Connection implements AutoCloseable {
+public final class Connection implements Link {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_MILLIS = 1_000;
@@ -50,21 +50,24 @@ public final class Connection implements AutoCloseable {
         return JSON.createObjectNode().put("op", op);
     }
 
-    /// Sends a request and waits for the response, which may be an error.
-    ///
-    /// @throws IOException if there is no response; the outcome is then unknown
+    @Override
     public JsonNode call(ObjectNode request) throws IOException {
         send(request);
         return next();
     }
 
-    /// Sends a request.
-    void send(ObjectNode request) throws IOException {
+    @Override
+    public Events watch(String prefix, long from) throws IOException {
+        send(request("watch").put("prefix", prefix).put("from", from));
+        return this::next;
+    }
+
+    private void send(ObjectNode request) throws IOException {
         socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /// Waits for the next line.
-    JsonNode next() throws IOException {
+    private JsonNode next() throws IOException {
         String line = in.readLine();
         if (line == null) {
             throw new EOFException();

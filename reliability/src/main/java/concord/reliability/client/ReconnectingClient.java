@@ -13,15 +13,22 @@ final class ReconnectingClient implements AutoCloseable {
 
     private static final int PATIENCE_MILLIS = 4_000;
 
+    private final Protocol protocol;
     private final List<Machine> machines;
     private final RandomGenerator random;
     private Machine machine;
-    private @Nullable Connection connection;
+    private @Nullable Link connection;
 
-    ReconnectingClient(List<Machine> machines, Machine first, RandomGenerator random) {
+    ReconnectingClient(
+            Protocol protocol, List<Machine> machines, Machine first, RandomGenerator random) {
+        this.protocol = protocol;
         this.machines = machines;
         this.machine = first;
         this.random = random;
+    }
+
+    Protocol protocol() {
+        return protocol;
     }
 
     /// The member at the other end.
@@ -35,7 +42,7 @@ final class ReconnectingClient implements AutoCloseable {
     boolean isOpen() {
         try {
             if (connection == null) {
-                connection = Connection.to(machine, PATIENCE_MILLIS);
+                connection = protocol.connect(machine, PATIENCE_MILLIS);
             }
             return true;
         } catch (IOException e) {

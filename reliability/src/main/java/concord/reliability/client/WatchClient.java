@@ -24,6 +24,7 @@ final class WatchClient implements Runnable {
     private static final int LINES_BEFORE_A_MOVE = 3_000;
 
     private final String name;
+    private final Protocol protocol;
     private final String prefix;
     private final List<Machine> machines;
     private final Tally tally;
@@ -36,12 +37,14 @@ final class WatchClient implements Runnable {
     /// @param from the revision to begin with
     WatchClient(
             String name,
+            Protocol protocol,
             String prefix,
             long from,
             List<Machine> machines,
             Tally tally,
             RandomGenerator random) {
         this.name = name;
+        this.protocol = protocol;
         this.prefix = prefix;
         this.heardTo = from - 1;
         this.machines = machines;
@@ -67,24 +70,22 @@ final class WatchClient implements Runnable {
     public void run() {
         while (!stopped) {
             Machine machine = machines.get(random.nextInt(machines.size()));
-            try (Connection connection = Connection.to(machine, PATIENCE_MILLIS)) {
-                connection.send(
-                        Connection.request("watch").put("prefix", prefix).put("from", heardTo + 1));
-                follow(machine, connection);
+            try (Link link = protocol.connect(machine, PATIENCE_MILLIS)) {
+                follow(machine, link.watch(prefix, heardTo + 1));
             } catch (IOException e) {
-                tally.count("watch", "broken off");
+                tally.count(protocol.label("watch"), "broken off");
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
-    private void follow(Machine machine, Connection connection) throws IOException {
+    private void follow(Machine machine, Link.Events events) throws IOException {
         int left = 1 + random.nextInt(LINES_BEFORE_A_MOVE);
         while (!stopped && left-- > 0) {
-            JsonNode line = connection.next();
+            JsonNode line = events.next();
             if (!Connection.isOk(line)) {
                 String code = line.path("code").asText();
-                tally.count("watch", code.toLowerCase(Locale.ROOT));
+                tally.count(protocol.label("watch"), code.toLowerCase(Locale.ROOT));
                 if (!mayHappen(code)) {
                     faults.add(machine.name() + " ended a watch: " + line);
                 }
@@ -115,6 +116,6 @@ final class WatchClient implements Runnable {
         }
         steps.add(new Step(line.path("revision").asLong(), System.nanoTime(), changes));
         heardTo = line.path("revision").asLong();
-        tally.count("watch", "revision");
+        tally.count(protocol.label("watch"), "revision");
     }
 }

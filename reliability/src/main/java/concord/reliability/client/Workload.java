@@ -15,6 +15,9 @@ public final class Workload {
     private static final int CALLERS_PER_MEMBER = 3;
     private static final int FOLLOWERS = 3;
 
+    /// Additional watches, and additional callers per member, on the etcd port.
+    private static final int ETCD_CLIENTS = 2;
+
     private final List<Caller> callers = new ArrayList<>();
     private final List<ExpiryClient> mourners = new ArrayList<>();
     private final List<WatchClient> followers = new ArrayList<>();
@@ -25,39 +28,58 @@ public final class Workload {
     ///
     /// @param prefix the common key prefix
     /// @param from the start revision of the watches
+    /// @param etcd whether the members have an etcd port
     public Workload(
             String prefix,
             long from,
+            boolean etcd,
             List<Machine> machines,
             Recording recording,
             Tally tally,
             SplittableGenerator random) {
         long begin = System.nanoTime();
-        for (int i = 0; i < FOLLOWERS; i++) {
-            followers.add(new WatchClient("w" + i, prefix, from, machines, tally, random.split()));
+        int additional = etcd ? ETCD_CLIENTS : 0;
+        for (int i = 0; i < FOLLOWERS + additional; i++) {
+            Protocol protocol = i < FOLLOWERS ? Protocol.AGENT : Protocol.ETCD;
+            followers.add(
+                    new WatchClient(
+                            protocol.label("w" + i),
+                            protocol,
+                            prefix,
+                            from,
+                            machines,
+                            tally,
+                            random.split()));
         }
         for (Machine machine : machines) {
-            for (int i = 0; i < CALLERS_PER_MEMBER; i++) {
-                String name = "c" + callers.size();
+            for (int i = 0; i < CALLERS_PER_MEMBER + additional; i++) {
+                Protocol protocol = i < CALLERS_PER_MEMBER ? Protocol.AGENT : Protocol.ETCD;
+                String name = (protocol == Protocol.ETCD ? EtcdMessages.RAW : "c") + callers.size();
                 RandomGenerator own = random.split();
                 callers.add(
                         new Caller(
                                 name,
-                                new ReconnectingClient(machines, machine, own),
-                                i == 0,
+                                new ReconnectingClient(protocol, machines, machine, own),
+                                i == 0 || i == CALLERS_PER_MEMBER,
                                 new Mix(prefix, name, own, begin),
                                 recording,
                                 tally,
                                 own));
             }
             RandomGenerator own = random.split();
-            ReconnectingClient line = new ReconnectingClient(machines, machine, own);
+            ReconnectingClient line =
+                    new ReconnectingClient(Protocol.AGENT, machines, machine, own);
             mourners.add(
                     new ExpiryClient("m" + mourners.size(), prefix, line, recording, tally, own));
         }
         followers.forEach(follower -> watching.add(Thread.startVirtualThread(follower)));
         callers.forEach(caller -> asking.add(Thread.startVirtualThread(caller)));
         mourners.forEach(mourner -> asking.add(Thread.startVirtualThread(mourner)));
+    }
+
+    /// Whether every caller has had a write acknowledged.
+    public boolean isUnderWay() {
+        return callers.stream().allMatch(Caller::hasWritten);
     }
 
     /// Stops the callers and waits for their current calls.

@@ -11,7 +11,8 @@ import java.util.List;
 /// @param network the network
 /// @param agent the jar of the agent
 /// @param library `faults.c`, compiled
-record Launch(int number, Network network, Path agent, Path library) {
+/// @param etcd whether to open the etcd port
+record Launch(int number, Network network, Path agent, Path library, boolean etcd) {
 
     /// Prepares the process.
     ///
@@ -38,6 +39,10 @@ record Launch(int number, Network network, Path agent, Path library) {
             command.add("--raft-host=" + network.raftHost(number));
             command.add("--raft-port=" + Network.RAFT_PORT);
             command.add("--cluster-members=" + network.clusterMembers());
+        }
+        if (etcd) {
+            command.add("--etcd-host=" + Network.address(number));
+            command.add("--etcd-port=" + Machine.ETCD_PORT);
         }
         command.addAll(setup.settings());
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());

@@ -17,6 +17,9 @@ public final class Machine {
     /// The port of the agent.
     public static final int AGENT_PORT = 7900;
 
+    /// The port for etcd clients.
+    public static final int ETCD_PORT = 2379;
+
     static final String PAGE = "faults";
 
     private static final String LOG = "raft";

@@ -11,6 +11,7 @@ public final class World implements AutoCloseable {
     ///
     /// @param members the cluster size
     /// @param image the image to run
+    /// @param etcd whether members open their etcd port
     /// @param agent the jar of the agent
     /// @param faults the source of `faults.c`
     /// @param directory the working directory, which is emptied first
@@ -18,6 +19,7 @@ public final class World implements AutoCloseable {
     public record Config(
             int members,
             Path image,
+            boolean etcd,
             Path agent,
             Path faults,
             Path directory,
@@ -68,7 +70,7 @@ public final class World implements AutoCloseable {
         return new Machine(
                 number,
                 directory,
-                new Launch(number, network, config.agent(), library),
+                new Launch(number, network, config.agent(), library, config.etcd()),
                 new Setup(config.image(), HEAP_MEGABYTES, config.settings()),
                 new Disk(directory.resolve(Machine.PAGE)));
     }

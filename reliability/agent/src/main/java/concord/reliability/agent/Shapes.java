@@ -1,5 +1,7 @@
 package concord.reliability.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,11 +15,9 @@ import concord.core.Get;
 import concord.core.Got;
 import concord.core.Key;
 import concord.core.Operation;
-import concord.core.Page;
 import concord.core.Put;
 import concord.core.Result;
 import concord.core.Touch;
-import concord.core.Touched;
 import concord.core.Value;
 import concord.core.Written;
 import java.time.Duration;
@@ -28,6 +28,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /// The JSON forms of operations, results and changes. Keys and values are text, except that random
 /// filler values are represented by their length.
 final class Shapes {
+
+    /// Begins the values of etcd clients, which are raw bytes instead of JSON strings.
+    private static final String RAW = "etcd";
 
     private Shapes() {}
 
@@ -53,11 +56,19 @@ final class Shapes {
 
     private static Value value(JsonNode node) {
         if (!node.has("bytes")) {
-            return Value.of(node.path("value").asText());
+            return text(node.path("value").asText());
         }
         byte[] bytes = new byte[node.path("bytes").asInt()];
         ThreadLocalRandom.current().nextBytes(bytes);
         return Value.raw(bytes);
+    }
+
+    private static Value text(String text) {
+        return text.startsWith(RAW) ? Value.raw(text.getBytes(UTF_8)) : Value.of(text);
+    }
+
+    private static boolean isRawText(Value value) {
+        return value.length() < 100 && new String(value.bytes(), UTF_8).startsWith(RAW);
     }
 
     static Delete delete(JsonNode node) {
@@ -74,7 +85,7 @@ final class Shapes {
             return Condition.modRevision(node.path("if_mod").asLong());
         }
         if (node.has("if_value")) {
-            return Condition.value(Value.of(node.path("if_value").asText()));
+            return Condition.value(text(node.path("if_value").asText()));
         }
         return node.has("if_absent") ? Condition.ABSENT : Condition.ALWAYS;
     }
@@ -94,6 +105,8 @@ final class Shapes {
     static void entry(Entry entry, ObjectNode node) {
         if (entry.value().isJson()) {
             node.put("value", entry.value().json().asText());
+        } else if (isRawText(entry.value())) {
+            node.put("value", new String(entry.value().bytes(), UTF_8));
         } else {
             node.put("length", entry.value().length());
         }
