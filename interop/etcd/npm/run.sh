@@ -8,6 +8,8 @@ if [ ! -d "$work/npm/lib" ]; then
     (cd "$work/npm" && npm ci --ignore-scripts --no-audit --no-fund --silent && npx tsc)
 fi
 cd "$work/npm"
+# TLS and password hashing need the optimizing compiler to stay within the time limits of these tests.
+export CONCORD_JAVA_OPTS=${CONCORD_JAVA_OPTS:-}
 scratch
 address=$(SERVER_CERT=$PWD/src/test/certs/certs/etcd0.localhost.crt \
     SERVER_KEY=$PWD/src/test/certs/private/etcd0.localhost.key "$server" start "$data/cluster")
