@@ -47,7 +47,7 @@ class EtcdImportIT {
 
     @BeforeAll
     static void startConcord(@TempDir Path home) {
-        server = Image.start(home);
+        server = Image.concord(home, "start", "--http-port=0", "--etcd-port=0");
         client = Client.builder(server.address().toString()).timeout(Image.PATIENCE).connect();
         store = client.store();
     }
@@ -66,7 +66,14 @@ class EtcdImportIT {
     }
 
     @Test
-    void copies_bytes_and_leases_over_mutual_tls() throws Exception {
+void does_not_replace_a_store_with_itself() {
+store.put("kept", 1);
+assertEnds(concord("import --replace --from-etcd " + server.addresses().getLast()), 1, "a port of the target itself");
+assertTrue(store.get("kept").isPresent());
+}
+
+@Test
+void copies_bytes_and_leases_over_mutual_tls() throws Exception {
         assertEnds(concord("cert generate --out ."), 0, "");
         Etcdctl etcd = restartEtcd(port, true);
         String many =

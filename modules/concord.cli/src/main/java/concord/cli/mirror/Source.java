@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Key;
 import concord.core.Range;
+import concord.core.Store;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -75,6 +77,17 @@ public record Source(Gateway gateway, Range range) {
         ObjectNode request = Gateway.JSON.createObjectNode().put("ID", Long.toString(lease));
         long seconds = gateway.call("lease/timetolive", request).path("grantedTTL").asLong();
         return Optional.of(Duration.ofSeconds(seconds)).filter(Duration::isPositive);
+    }
+
+    /// Returns whether this is only another port of a store, by looking for a lease granted there.
+    public boolean isSameAs(Store store) throws IOException, InterruptedException {
+        long probe = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+        store.leases().grant(probe, Duration.ofHours(1));
+        try {
+            return ttl(probe).isPresent();
+        } finally {
+            store.leases().revoke(probe);
+        }
     }
 
     /// Decodes a field. The gateway omits empty ones.

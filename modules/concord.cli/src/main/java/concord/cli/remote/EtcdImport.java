@@ -63,7 +63,7 @@ final class EtcdImport {
         try (Gateway etcd = new Gateway(urls, tls(), login(), call.shell().terminal()::complain)) {
             Source source = new Source(etcd, range);
             Position start = source.head();
-            makeRoom(range);
+            makeRoom(source, range);
             exitCode.complete(copy(source, start));
             return exitCode.join();
         } finally {
@@ -72,7 +72,7 @@ final class EtcdImport {
     }
 
     /// A copy over an earlier one would keep the keys that etcd has deleted since.
-    private void makeRoom(Range range) throws IOException {
+    private void makeRoom(Source source, Range range) throws IOException, InterruptedException {
         long existing = call.store().count(range);
         if (existing > 0 && !call.flag(REPLACE)) {
             throw new IOException(
@@ -82,6 +82,12 @@ final class EtcdImport {
                             + REPLACE);
         }
         if (existing > 0 && !dryRun) {
+            if (source.isSameAs(call.store())) {
+                throw new IOException(
+                        "nothing was changed: "
+                                + FROM
+                                + " is a port of the target itself; give etcd's URL");
+            }
             call.store().deleteRange(range);
         }
     }
