@@ -6,7 +6,6 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @provides concord.core.spi.EndpointProvider the server
 @NullMarked
-
 module concord.etcd {
     requires com.fasterxml.jackson.databind; // the JSON gateway
     requires com.google.protobuf; // the messages
@@ -17,8 +16,6 @@ module concord.etcd {
     requires io.helidon.http; // header names
     requires java.naming; // parses the subject of a client certificate
     requires static org.jspecify; // null contracts, checked at compile time only
-
-    
 
     opens concord.etcd.pb to
             com.google.protobuf; // field access by descriptor

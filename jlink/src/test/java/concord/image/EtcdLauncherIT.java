@@ -1,5 +1,6 @@
 package concord.image;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,7 +65,16 @@ class EtcdLauncherIT {
                     new Etcdctl(directory, "--endpoints " + server.address() + Etcdctl.TLS);
             assertEquals("OK", etcdctl.run("put k v"));
             assertTrue(etcdctl.run("member list").contains(server.address().toString()));
-            assertEquals(1, server.banner().lines().filter(it -> it.contains("://")).count());
+            // The certificate's common name is the user.
+for (String user : List.of("root", "concord-client")) {
+etcdctl.run("user add --no-password " + user);
+etcdctl.run("user grant-role " + user + " root");
+}
+etcdctl.run("auth enable");
+etcdctl.run("user revoke-role concord-client root");
+var denied = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
+assertTrue(denied.toString().contains("permission denied"), denied::toString);
+assertEquals(1, server.banner().lines().filter(it -> it.contains("://")).count());
             assertFalse(Files.exists(directory.resolve("overridden")));
 
             Server.End end = server.terminate().end();

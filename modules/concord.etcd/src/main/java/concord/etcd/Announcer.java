@@ -90,7 +90,7 @@ final class Announcer implements AutoCloseable {
     @Override
     public void close() {
         Thread running = thread;
-if (running != null) {
+        if (running != null) {
             running.interrupt();
         }
     }

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /// Logins, users and roles.
 record AuthService(Node node, Accounts accounts, Logins logins) {
@@ -180,20 +180,20 @@ record AuthService(Node node, Accounts accounts, Logins logins) {
     private Message change(
             Client client, OperationKind kind, String name, Consumer<AccountEditor> edit) {
         Subject subject = Subject.named(User.id(name));
-        Function<Attribute, Changed> write =
+        Consumer<Attribute> write =
                 next ->
                         client.ask(
                                 new ProtocolRequest.SetAttribute(
                                         Accounts.ATTRIBUTE, next, kind, subject));
         while (true) {
             try {
-                write.apply(
+                write.accept(
                         edited(
                                 client.ask(new ProtocolRequest.GetAttribute(Accounts.ATTRIBUTE)),
                                 edit));
                 return node.acknowledged();
             } catch (ConcordException.Forbidden e) {
-                write.apply(Attribute.UNSET); // is refused too, and so reaches the audit trail
+                write.accept(Attribute.UNSET); // is refused too, and so reaches the audit trail
                 throw e;
             } catch (ConcordException.ConditionFailed e) {
                 client.check(); // another change came first

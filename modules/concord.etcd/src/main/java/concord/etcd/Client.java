@@ -1,6 +1,5 @@
 package concord.etcd;
 
-import concord.core.request.LeaseRequest;
 import concord.core.Consistency;
 import concord.core.CountedPage;
 import concord.core.CountedRange;
@@ -9,6 +8,7 @@ import concord.core.Settings;
 import concord.core.Txn;
 import concord.core.face.AccessFace;
 import concord.core.request.Context;
+import concord.core.request.LeaseRequest;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
 import concord.core.spi.Arrival;
@@ -81,14 +81,14 @@ final class Client {
 
     <R> R ask(Request<R> request, Consistency level) {
         return ask(access(), request, level);
-}
+    }
 
-/// Reads or renews a lease, for which its id is credential enough unless `auth.enabled` is on.
-<R> R askOpenly(LeaseRequest<R> request) {
-return ask((AccessFace) logins.admitOpenly(call), request, Consistency.STRONG);
-}
+    /// Reads or renews a lease, for which its id is credential enough unless `auth.enabled` is on.
+    <R> R askOpenly(LeaseRequest<R> request) {
+        return ask((AccessFace) logins.admitOpenly(call), request, Consistency.STRONG);
+    }
 
-private <R> R ask(AccessFace face, Request<R> request, Consistency level) {
+    private <R> R ask(AccessFace face, Request<R> request, Consistency level) {
         Duration limit = face.context().timeout();
         Duration timeout = call.remaining().filter(it -> it.compareTo(limit) < 0).orElse(limit);
         return face.handler().handle(request, new Context(Optional.of(level), timeout));

@@ -42,14 +42,16 @@ final class Logins {
         return table.stored.getEnabled() || concord.settings().get(Settings.AUTH_ENABLED);
     }
 
-    /// Admits a call for which etcd's own authentication asks no credentials. Clients rely on that: not
-/// all of them renew an expired token to keep a lease alive.
-Access admitOpenly(Call call) {
-boolean isOpen = accounts.read(Consistency.EVENTUAL).stored.getEnabled() && !concord.settings().get(Settings.AUTH_ENABLED);
-return isOpen ? concord.admitAs(() -> User.ANYONE, call.arrival()) : admit(call);
-}
+    /// Admits a call for which etcd's own authentication asks no credentials. Clients rely on that:
+    /// not all of them renew an expired token to keep a lease alive.
+    Access admitOpenly(Call call) {
+        boolean isOpen =
+                accounts.read(Consistency.EVENTUAL).stored.getEnabled()
+                        && !concord.settings().get(Settings.AUTH_ENABLED);
+        return isOpen ? concord.admitAs(() -> User.ANYONE, call.arrival()) : admit(call);
+    }
 
-Access admit(Call call) {
+    Access admit(Call call) {
         if (!isRequired(accounts.read(Consistency.EVENTUAL))) {
             return concord.admit(Optional.empty(), call.arrival());
         }

@@ -40,7 +40,7 @@ final class Passwords {
     }
 
     /// Signs a claim. The proof is valid only if the key is that of the right password.
-static byte[] prove(byte[] key, StoredPassword stored, String claim) {
+    static byte[] prove(byte[] key, StoredPassword stored, String claim) {
         return masked(key, stored, claim);
     }
 
@@ -52,7 +52,7 @@ static byte[] prove(byte[] key, StoredPassword stored, String claim) {
     }
 
     /// Derives the key of a password, which is slow by design.
-static byte[] key(String password, StoredPassword stored) {
+    static byte[] key(String password, StoredPassword stored) {
         var spec =
                 new PBEKeySpec(
                         password.toCharArray(),

@@ -25,13 +25,13 @@ record User(Token token, boolean isRoot, List<KeyPermission> permissions) implem
             Comparator.comparing(KeyPermission::getKey, Keys.ORDER);
 
     /// The caller of a method that needs no credentials.
-static final User ANYONE = new User(token(id(""), "anyone"), true, List.of());
+    static final User ANYONE = new User(token(id(""), "anyone"), true, List.of());
 
-private static Token token(String id, String name) {
-return new Token(id, name, List.of("etcd"), Instant.EPOCH, Optional.empty());
-}
+    private static Token token(String id, String name) {
+        return new Token(id, name, List.of("etcd"), Instant.EPOCH, Optional.empty());
+    }
 
-static User of(String name, StoredAccounts accounts) {
+    static User of(String name, StoredAccounts accounts) {
         List<String> roles = accounts.getUsersOrThrow(name).getRolesList();
         return new User(
                 token(id(name), name),

@@ -1,6 +1,5 @@
 package concord.etcd;
 
-import java.util.function.LongSupplier;
 import com.google.protobuf.ByteString;
 import concord.etcd.pb.StoredPassword;
 import concord.etcd.pb.StoredUser;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /// The token that `Authenticate` gives to a user. It is valid at every member until it expires or
@@ -20,9 +20,10 @@ record UserToken(String user, long issuedMillis, ByteString proof) {
     private static final Pattern FORM =
             Pattern.compile("ccd_([\\w-]{43})\\.(\\d{1,18})\\.((?:\\p{XDigit}{2}){1,255})");
 
-    static UserToken issue(String user, String password, StoredPassword stored, LongSupplier clock) {
-byte[] key = Passwords.key(password, stored);
-long nowMillis = clock.getAsLong();
+    static UserToken issue(
+            String user, String password, StoredPassword stored, LongSupplier clock) {
+        byte[] key = Passwords.key(password, stored);
+        long nowMillis = clock.getAsLong();
         return new UserToken(
                 user,
                 nowMillis,

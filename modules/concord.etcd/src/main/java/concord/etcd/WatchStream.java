@@ -94,7 +94,7 @@ final class WatchStream implements AutoCloseable {
             case CREATE_REQUEST -> create(request.getCreateRequest());
             case CANCEL_REQUEST -> {
                 OpenWatch watch = watches.get(request.getCancelRequest().getWatchId());
-if (watch != null) {
+                if (watch != null) {
                     cancel(watch, WatchResponse.newBuilder());
                 }
             }

@@ -109,7 +109,7 @@ final class History {
 
     void requireReadable(long revision, long visible) {
         Reply.Failure failure = unreadable(revision, visible);
-if (failure != null) {
+        if (failure != null) {
             throw failure.exception();
         }
     }

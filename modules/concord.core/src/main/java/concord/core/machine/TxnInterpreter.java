@@ -66,7 +66,7 @@ final class TxnInterpreter {
                 return failure;
             }
             Chain chain = step instanceof Mutation<?> it ? state.entries.get(it.key()) : null;
-if (chain != null) {
+            if (chain != null) {
                 written.add(chain);
             }
         }

@@ -1,7 +1,5 @@
 package concord.core.guard;
 
-import concord.core.CountedRange;
-import concord.core.DeleteRange;
 import static concord.core.auth.Permission.ADMIN;
 import static concord.core.auth.Permission.DELETE;
 import static concord.core.auth.Permission.READ;
@@ -9,7 +7,9 @@ import static concord.core.auth.Permission.WRITE;
 
 import concord.core.AsyncStore;
 import concord.core.Condition;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Index;
 import concord.core.Key;
@@ -149,9 +149,21 @@ record GuardedOperation(String name, Scope scope, Set<Permission> needs, Call ca
                 keys("query count", of(READ), (store, on) -> store.count(on.query())),
                 keys("explain", of(READ), (store, on) -> store.explain(on.query())),
                 keys("deleteRange", of(DELETE), (store, on) -> store.deleteRange(on.range())),
-keys("nested range delete with previous", of(DELETE, READ), (store, on) -> store.txn(Txn.of().otherwise(Txn.of(DeleteRange.of(on.range()).returningPrevious())))),
-keys("counted range", of(READ), (store, on) -> store.txn(Txn.of(new CountedRange(on.range())))),
-keys("deleteWhere", of(DELETE, READ), (store, on) -> store.deleteWhere(on.query())),
+                keys(
+                        "nested range delete with previous",
+                        of(DELETE, READ),
+                        (store, on) ->
+                                store.txn(
+                                        Txn.of()
+                                                .otherwise(
+                                                        Txn.of(
+                                                                DeleteRange.of(on.range())
+                                                                        .returningPrevious())))),
+                keys(
+                        "counted range",
+                        of(READ),
+                        (store, on) -> store.txn(Txn.of(new CountedRange(on.range())))),
+                keys("deleteWhere", of(DELETE, READ), (store, on) -> store.deleteWhere(on.query())),
                 keys(
                         "watch",
                         of(READ),

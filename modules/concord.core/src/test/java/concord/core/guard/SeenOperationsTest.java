@@ -137,7 +137,7 @@ class SeenOperationsTest {
                 ConcordException.Unauthorized.class, () -> concord.admit(Optional.empty(), THERE));
         kinds.add(recorder.last().kind());
         var onlyOfEtcd = EnumSet.range(OperationKind.USER_PUT, OperationKind.AUTH_DISABLE);
-assertEquals(EnumSet.complementOf(onlyOfEtcd), kinds);
+        assertEquals(EnumSet.complementOf(onlyOfEtcd), kinds);
     }
 
     @Test

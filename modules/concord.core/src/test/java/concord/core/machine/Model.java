@@ -404,7 +404,7 @@ final class Model {
         List<Operation> steps = steps(txn).toList();
         for (Operation step : steps) {
             Reply obstacle = obstacle(step);
-if (obstacle != null) {
+            if (obstacle != null) {
                 return obstacle;
             }
         }

@@ -116,7 +116,10 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         var writes = new CoalescingWriter(context.dataWriter(), streams::sent);
         var frames = new ReceivedFrames(context.dataReader(), writes, streams, headersMaxBytes);
         ConnectionContext wrapped =
-                new WrappedContext(context, frames.reader(), new WindowUpdates(new PlainHeaders(writes), streams));
+                new WrappedContext(
+                        context,
+                        frames.reader(),
+                        new WindowUpdates(new PlainHeaders(writes), streams));
         Connection connection = new Connection(http2.connection(wrapped), wrapped, streams, writes);
         connections.put(wrapped, connection);
         return connection;
