@@ -1,96 +1,113 @@
 package concord.web;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import concord.proto.v1.KeepAliveRequest;
 import concord.proto.v1.KeepAliveResponse;
 import concord.proto.v1.LeaseGrpc;
 import concord.testkit.Await;
 import concord.web.grpc.wire.Method;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A duplex call is released however it ends.
 @Timeout(120)
 class DuplexCallsTest {
 
-private static final String PATH = "/concord.v1.Lease/KeepAlive";
-private static final byte[] REQUEST = FrameClient.framed(new byte[0]);
+    private static final String PATH = "/concord.v1.Lease/KeepAlive";
+    private static final byte[] REQUEST = FrameClient.framed(new byte[0]);
 
-private final AtomicInteger serving = new AtomicInteger();
-private volatile boolean endsWithTheRequests;
+    private final AtomicInteger serving = new AtomicInteger();
+    private volatile boolean endsWithTheRequests;
 
-private final Method.Duplex<KeepAliveRequest, KeepAliveResponse> echo = (_, requests, answers) -> {
-serving.incrementAndGet();
-try {
-while (!(endsWithTheRequests && requests.isFinished())) {
-requests.await(Duration.ofDays(1));
-requests.drain().forEach(_ -> answers.accept(KeepAliveResponse.getDefaultInstance()));
-}
-} finally {
-serving.decrementAndGet();
-}
-};
+    private final Method.Duplex<KeepAliveRequest, KeepAliveResponse> echo =
+            (_, requests, answers) -> {
+                serving.incrementAndGet();
+                try {
+                    while (!(endsWithTheRequests && requests.isFinished())) {
+                        requests.await(Duration.ofDays(1));
+                        requests.drain()
+                                .forEach(_ ->
+                                        answers.accept(KeepAliveResponse.getDefaultInstance()));
+                    }
+                } finally {
+                    serving.decrementAndGet();
+                }
+            };
 
-@AutoClose private final CallServer server = new CallServer(List.of(new Method<>(LeaseGrpc.getKeepAliveMethod(), KeepAliveRequest.parser(), echo, Method.Patience.ENDLESS)));
+    @AutoClose
+    private final CallServer server =
+            new CallServer(
+                    List.of(
+                            new Method<>(
+                                    LeaseGrpc.getKeepAliveMethod(),
+                                    KeepAliveRequest.parser(),
+                                    echo,
+                                    Method.Patience.ENDLESS)));
 
-private FrameClient connect() throws IOException {
-return new FrameClient(server.endpoint().address());
-}
+    private FrameClient connect() throws IOException {
+        return new FrameClient(server.endpoint().address());
+    }
 
-private static void exchange(FrameClient client, int stream, int flags) throws IOException {
-client.call(stream, PATH);
-client.send(FrameClient.DATA, flags, stream, REQUEST);
-client.next(FrameClient.DATA);
-}
+    private static void exchange(FrameClient client, int stream, int flags) throws IOException {
+        client.call(stream, PATH);
+        client.send(FrameClient.DATA, flags, stream, REQUEST);
+        client.next(FrameClient.DATA);
+    }
 
-private void awaitRelease() {
-Await.until("the calls are released", () -> serving.get() == 0 && server.endpoint().calls() == 0 && server.endpoint().heldBytes() == 0);
-}
+    private void awaitRelease() {
+        Await.until(
+                "the calls are released",
+                () ->
+                        serving.get() == 0
+                                && server.endpoint().calls() == 0
+                                && server.endpoint().heldBytes() == 0);
+    }
 
-@Test
-void by_its_handler() throws IOException {
-endsWithTheRequests = true;
-try (FrameClient client = connect()) {
-exchange(client, 1, FrameClient.END_STREAM);
-assertEquals("0", client.trailers(1).get("grpc-status"));
-awaitRelease();
-}
-}
+    @Test
+    void by_its_handler() throws IOException {
+        endsWithTheRequests = true;
+        try (FrameClient client = connect()) {
+            exchange(client, 1, FrameClient.END_STREAM);
+            assertEquals("0", client.trailers(1).get("grpc-status"));
+            awaitRelease();
+        }
+    }
 
-@Test
-void by_a_malformed_request() throws IOException {
-try (FrameClient client = connect()) {
-exchange(client, 1, 0);
-client.data(1, FrameClient.framed(new byte[] {-1}));
-assertEquals("3", client.trailers(1).get("grpc-status"));
-awaitRelease();
-}
-}
+    @Test
+    void by_a_malformed_request() throws IOException {
+        try (FrameClient client = connect()) {
+            exchange(client, 1, 0);
+            client.data(1, FrameClient.framed(new byte[] {-1}));
+            assertEquals("3", client.trailers(1).get("grpc-status"));
+            awaitRelease();
+        }
+    }
 
-@Test
-void by_a_reset_before_or_after_the_last_request() throws IOException {
-byte[] cancel = {0, 0, 0, 8};
-try (FrameClient client = connect()) {
-exchange(client, 1, 0);
-exchange(client, 3, FrameClient.END_STREAM);
-client.send(FrameClient.RST_STREAM, 0, 1, cancel);
-client.send(FrameClient.RST_STREAM, 0, 3, cancel);
-awaitRelease();
-}
-}
+    @Test
+    void by_a_reset_before_or_after_the_last_request() throws IOException {
+        byte[] cancel = {0, 0, 0, 8};
+        try (FrameClient client = connect()) {
+            exchange(client, 1, 0);
+            exchange(client, 3, FrameClient.END_STREAM);
+            client.send(FrameClient.RST_STREAM, 0, 1, cancel);
+            client.send(FrameClient.RST_STREAM, 0, 3, cancel);
+            awaitRelease();
+        }
+    }
 
-@Test
-void by_a_lost_connection() throws IOException {
-try (FrameClient client = connect()) {
-exchange(client, 1, 0);
-exchange(client, 3, FrameClient.END_STREAM);
-assertEquals(2, serving.get());
-}
-awaitRelease();
-}
+    @Test
+    void by_a_lost_connection() throws IOException {
+        try (FrameClient client = connect()) {
+            exchange(client, 1, 0);
+            exchange(client, 3, FrameClient.END_STREAM);
+            assertEquals(2, serving.get());
+        }
+        awaitRelease();
+    }
 }

@@ -47,11 +47,11 @@ final class HttpApi implements AutoCloseable {
     }
 
     /// Calls a method of etcd's JSON gateway.
-Answer etcd(String method, String json) {
-return send(request("/v3/" + method).POST(BodyPublishers.ofString(json)));
-}
+    Answer etcd(String method, String json) {
+        return send(request("/v3/" + method).POST(BodyPublishers.ofString(json)));
+    }
 
-Answer health() {
+    Answer health() {
         return send(request("health").GET());
     }
 

@@ -37,11 +37,15 @@ final class Server implements AutoCloseable {
         this.out = new CompletableFuture<>();
         this.err = new CompletableFuture<>();
         // A virtual thread would hold its carrier while it reads a pipe.
-Thread.ofPlatform().daemon().start(() -> {
-            read(process.inputReader(StandardCharsets.UTF_8), out);
-            banner.completeExceptionally(new IllegalStateException("no banner"));
-        });
-        Thread.ofPlatform().daemon().start(() -> read(process.errorReader(StandardCharsets.UTF_8), err));
+        Thread.ofPlatform()
+                .daemon()
+                .start(() -> {
+                    read(process.inputReader(StandardCharsets.UTF_8), out);
+                    banner.completeExceptionally(new IllegalStateException("no banner"));
+                });
+        Thread.ofPlatform()
+                .daemon()
+                .start(() -> read(process.errorReader(StandardCharsets.UTF_8), err));
     }
 
     /// Runs `bin/concord`.
@@ -95,11 +99,11 @@ Thread.ofPlatform().daemon().start(() -> {
 
     /// Returns the server's URL.
     URI address() {
-return addresses().getFirst();
-}
+        return addresses().getFirst();
+    }
 
-/// Returns the URLs of all its endpoints, that of HTTP first.
-List<URI> addresses() {
+    /// Returns the URLs of all its endpoints, that of HTTP first.
+    List<URI> addresses() {
         return banner().lines()
                 .filter(line -> line.startsWith(LISTENS))
                 .map(line -> URI.create(line.substring(LISTENS.length())))

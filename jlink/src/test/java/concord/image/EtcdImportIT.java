@@ -66,14 +66,17 @@ class EtcdImportIT {
     }
 
     @Test
-void does_not_replace_a_store_with_itself() {
-store.put("kept", 1);
-assertEnds(concord("import --replace --from-etcd " + server.addresses().getLast()), 1, "a port of the target itself");
-assertTrue(store.get("kept").isPresent());
-}
+    void does_not_replace_a_store_with_itself() {
+        store.put("kept", 1);
+        assertEnds(
+                concord("import --replace --from-etcd " + server.addresses().getLast()),
+                1,
+                "a port of the target itself");
+        assertTrue(store.get("kept").isPresent());
+    }
 
-@Test
-void copies_bytes_and_leases_over_mutual_tls() throws Exception {
+    @Test
+    void copies_bytes_and_leases_over_mutual_tls() throws Exception {
         assertEnds(concord("cert generate --out ."), 0, "");
         Etcdctl etcd = restartEtcd(port, true);
         String many =

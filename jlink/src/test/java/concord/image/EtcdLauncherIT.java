@@ -1,8 +1,8 @@
 package concord.image;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -66,15 +66,15 @@ class EtcdLauncherIT {
             assertEquals("OK", etcdctl.run("put k v"));
             assertTrue(etcdctl.run("member list").contains(server.address().toString()));
             // The certificate's common name is the user.
-for (String user : List.of("root", "concord-client")) {
-etcdctl.run("user add --no-password " + user);
-etcdctl.run("user grant-role " + user + " root");
-}
-etcdctl.run("auth enable");
-etcdctl.run("user revoke-role concord-client root");
-var denied = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
-assertTrue(denied.toString().contains("permission denied"), denied::toString);
-assertEquals(1, server.banner().lines().filter(it -> it.contains("://")).count());
+            for (String user : List.of("root", "concord-client")) {
+                etcdctl.run("user add --no-password " + user);
+                etcdctl.run("user grant-role " + user + " root");
+            }
+            etcdctl.run("auth enable");
+            etcdctl.run("user revoke-role concord-client root");
+            var denied = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
+            assertTrue(denied.toString().contains("permission denied"), denied::toString);
+            assertEquals(1, server.banner().lines().filter(it -> it.contains("://")).count());
             assertFalse(Files.exists(directory.resolve("overridden")));
 
             Server.End end = server.terminate().end();

@@ -12,7 +12,6 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.auth.Token;
 import concord.core.request.Attribute;
-import concord.core.request.Changed;
 import concord.core.request.ProtocolRequest;
 import concord.core.spi.OperationKind;
 import concord.core.spi.Subject;
@@ -34,7 +33,6 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Consumer;
 
 /// Logins, users and roles.

@@ -16,7 +16,7 @@ final class Attributes implements SnapshotSection {
         return table;
     }
 
-    /// @return false if `next` does not follow the current version
+    /// Sets an attribute, unless `next` does not follow its current version.
     boolean set(String name, Attribute next) {
         AttributeTable before = table;
         boolean follows = next.version() == before.get(name).version() + 1;
