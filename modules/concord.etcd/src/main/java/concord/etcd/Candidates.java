@@ -1,5 +1,7 @@
 package concord.etcd;
 
+import concord.core.CountedRange;
+import concord.core.TxnResult;
 import com.google.protobuf.ByteString;
 import concord.core.Changes;
 import concord.core.Comparison;
@@ -50,12 +52,18 @@ final class Candidates {
     /// Joins the queue, or keeps the lease's place in it, and waits to be first.
     Entry acquire(long lease, Value value) {
         Key key = Keys.key(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16))));
-        Txn join =
-                Txn.when(key, new Condition.Bytewise(Comparison.EQUAL, value))
-                        .otherwise(Put.of(key, value).lifetime(new Lifetime.Leased(lease)));
-        client.ask(new KeyRequest.Execute(join));
-        while (true) {
-            CountedPage queue = read();
+        Put put = Put.of(key, value).lifetime(new Lifetime.Leased(lease));
+TxnResult joined = client.ask(new KeyRequest.Execute(Txn.of(put, new CountedRange(range))));
+try {
+return awaitFirst(key, (CountedPage) joined.results().getLast());
+} catch (RuntimeException e) {
+leave(key, joined.revision());
+throw e;
+}
+}
+
+private Entry awaitFirst(Key key, CountedPage joined) {
+for (CountedPage queue = joined; ; queue = read()) {
             Entry own =
                     queue.entries().stream()
                             .filter(it -> it.key().equals(key))
@@ -81,19 +89,17 @@ final class Candidates {
                     changes -> changes.changes().stream().noneMatch(it -> keys.contains(it.key())));
         } catch (ConcordException.Compacted e) {
             // The caller reads the queue again.
-        } catch (RuntimeException e) {
-            leave(own);
-            throw e;
-        }
+}
     }
 
-    /// Gives up a place. The call has ended, so neither its deadline nor its interrupt may apply.
-    private void leave(Entry own) {
+    /// Gives up a place, unless a retry of the call has taken it over and may hold the lock by now.
+/// The call has ended, so neither its deadline nor its interrupt may apply.
+private void leave(Key key, long joinedAt) {
         boolean wasInterrupted = Thread.interrupted();
         try {
             client.access()
                     .store()
-                    .txn(isCreatedAt(own.key(), own.createRevision()).then(Delete.of(own.key())));
+                    .delete(Delete.of(key).when(Condition.modRevision(joinedAt)));
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -101,13 +107,7 @@ final class Candidates {
         }
     }
 
-    static Txn isCreatedAt(Key key, long revision) {
-        return Txn.when(
-                        key,
-                        new Condition.Numbered(
-                                Condition.Target.CREATE_REVISION, Comparison.EQUAL, revision))
-                .and(key, Condition.PRESENT);
-    }
+    
 
     /// Passes on the changes after a revision until the listener returns false.
     void follow(long revision, Predicate<Changes> listener) {

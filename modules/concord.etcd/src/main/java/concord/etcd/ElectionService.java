@@ -1,5 +1,7 @@
 package concord.etcd;
 
+import concord.core.Comparison;
+import concord.core.Condition;
 import com.google.protobuf.Message;
 import concord.core.Amend;
 import concord.core.Change;
@@ -102,7 +104,8 @@ record ElectionService(Node node) {
             throw EtcdError.other(Code.UNKNOWN, "\"leader\" field must be provided");
         }
         Key key = Keys.key(request.getLeader().getKey());
-        Txn txn = Candidates.isCreatedAt(key, request.getLeader().getRev()).then(write.apply(key));
+        Condition isSame = new Condition.Numbered(Condition.Target.CREATE_REVISION, Comparison.EQUAL, request.getLeader().getRev());
+Txn txn = Txn.when(key, Condition.PRESENT).and(key, isSame).then(write.apply(key));
         return client.ask(new KeyRequest.Execute(txn)).succeeded();
     }
 

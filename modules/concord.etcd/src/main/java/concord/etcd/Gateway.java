@@ -1,5 +1,7 @@
 package concord.etcd;
 
+import java.time.Duration;
+import concord.etcd.pb.WatchResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
@@ -26,7 +28,10 @@ final class Gateway {
 
     private static final String TYPE = "application/json";
 
-    private Gateway() {}
+    /// Ends a lock or election call that waits in silence, since its client may be gone.
+private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
+private Gateway() {}
 
     static Stream<Route> routes(List<Rpc> rpcs, Settings settings) {
         // Leaves room for Base64 and field names.
@@ -63,7 +68,7 @@ final class Gateway {
             if (requests.size() > 1 && type.clientSendsOneMessage()) {
                 throw new ConcordException.InvalidRequest("the body has more than one JSON object");
             }
-            Call call = Call.of(exchange);
+            Call call = Call.of(exchange, type.clientSendsOneMessage() ? Optional.of(WAIT_MAX) : Optional.empty());
             if (type != MethodType.UNARY) {
                 return stream(Responses.start(rpc, call, requests));
             }
@@ -103,7 +108,11 @@ final class Gateway {
     }
 
     private static String line(Message message) {
-        return "{\"result\":" + MessageJson.write(message) + "}\n";
+ObjectNode result = MessageJson.write(message);
+if (message instanceof WatchResponse watch && !watch.getCreated() && !watch.getCanceled()) {
+result.withArrayProperty("events"); // for clients that expect no progress reports
+}
+        return "{\"result\":" + result + "}\n";
     }
 
     private static Refusal refusal(RuntimeException e) {

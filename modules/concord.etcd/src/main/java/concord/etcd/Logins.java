@@ -1,5 +1,6 @@
 package concord.etcd;
 
+import java.net.InetSocketAddress;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
@@ -48,7 +49,11 @@ final class Logins {
         boolean isOpen =
                 accounts.read(Consistency.EVENTUAL).stored.getEnabled()
                         && !concord.settings().get(Settings.AUTH_ENABLED);
-        return isOpen ? concord.admitAs(() -> User.ANYONE, call.arrival()) : admit(call);
+        if (isOpen && call.arrival().remote().orElseThrow() instanceof InetSocketAddress remote) {
+User anyone = User.anyoneAt(remote.getHostString());
+return concord.admitAs(() -> anyone, call.arrival());
+}
+return admit(call);
     }
 
     Access admit(Call call) {

@@ -20,6 +20,9 @@ final class OpenWatch {
     final WatchCreateRequest request;
     final SignallingWatcher watcher;
 
+/// The store's revision when the watch was created.
+final long createdAt;
+
     /// Whether the watch is in its stream's queue.
     final AtomicBoolean isQueued = new AtomicBoolean();
 
@@ -29,7 +32,8 @@ final class OpenWatch {
     /// Changes that were read beyond a limit.
     private @Nullable Changes ahead;
 
-    OpenWatch(long id, WatchCreateRequest request, SignallingWatcher watcher) {
+    OpenWatch(long id, WatchCreateRequest request, SignallingWatcher watcher, long createdAt) {
+this.createdAt = createdAt;
         this.id = id;
         this.request = request;
         this.watcher = watcher;

@@ -70,7 +70,7 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
         private boolean isLarge;
 
         boolean fill(OpenWatch watch, Supplier<@Nullable Changes> source) {
-            for (int i = 0; i < BATCH_REVISIONS && hasRoom(); i++) {
+            for (int i = 0; i < BATCH_REVISIONS && hasRoom(watch); i++) {
                 Changes changes = source.get();
                 if (changes == null) {
                     return false;
@@ -85,9 +85,14 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
             return true;
         }
 
-        private boolean hasRoom() {
-            isLarge = isLarge || (bytes >= SMALL_BATCH_BYTES && largeBatches.tryAcquire());
-            return bytes < (isLarge ? LARGE_BATCH_BYTES : SMALL_BATCH_BYTES);
-        }
+        /// As in etcd, only a replay of history makes large responses. Many clients accept 4 MiB at most.
+private boolean hasRoom(OpenWatch watch) {
+if (bytes < SMALL_BATCH_BYTES) {
+return true;
+}
+boolean isReplay = events.getLast().getKv().getModRevision() < watch.createdAt;
+isLarge = isLarge || (isReplay && largeBatches.tryAcquire());
+return isReplay && isLarge && bytes < LARGE_BATCH_BYTES;
+}
     }
 }

@@ -142,7 +142,7 @@ final class WatchStream implements AutoCloseable {
             reject("too many watches for this member's heap; close some, or increase the heap");
             return;
         }
-        var watch = new OpenWatch(idFor(request), request, (SignallingWatcher) watcher);
+        var watch = new OpenWatch(idFor(request), request, (SignallingWatcher) watcher, revision);
         watches.put(watch.id, watch);
         watch.watcher.onReady(() -> enqueue(watch));
         enqueue(watch);

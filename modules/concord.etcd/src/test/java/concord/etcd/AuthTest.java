@@ -1,5 +1,7 @@
 package concord.etcd;
 
+import concord.core.BackupDownload;
+import concord.core.Concord;
 import static concord.etcd.Served.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -144,4 +146,13 @@ class AuthTest {
         assertEquals(INVALID, etcd.error("lease/timetolive", "{'ID':1,'keys':true}"));
         assertEquals(INVALID, etcd.error("lease/revoke", "{'ID':1}"));
     }
+
+@Test
+void restoringABackupWithoutUsersKeepsAuthenticationOn() {
+try (Concord open = Concord.inMemory(); BackupDownload backup = open.backups().download()) {
+etcd.concord.backups().restore(backup.stream());
+}
+etcd.call("kv/range", "{'key':<a>}");
+assertEquals(DENIED, etcd.error("kv/range", "{'key':<z>}"));
+}
 }

@@ -39,7 +39,14 @@ public final class AttributeTable {
         return new AttributeTable(changed);
     }
 
-    void writeTo(DataOutput out) throws IOException {
+    AttributeTable withLoginOf(AttributeTable other) {
+SortedMap<String, Attribute> merged = new TreeMap<>(other.byName);
+merged.values().removeIf(it -> !it.requiresLogin());
+byName.forEach(merged::putIfAbsent);
+return new AttributeTable(merged);
+}
+
+void writeTo(DataOutput out) throws IOException {
         out.writeInt(byName.size());
         for (Map.Entry<String, Attribute> it : byName.entrySet()) {
             byte[] name = it.getKey().getBytes(StandardCharsets.UTF_8);

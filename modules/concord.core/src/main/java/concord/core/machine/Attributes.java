@@ -26,8 +26,14 @@ final class Attributes implements SnapshotSection {
         return follows;
     }
 
-    @Override
-    public byte tag() {
+    /// Keeps the accounts of the state that a backup replaces, if the cluster would otherwise be open.
+void keepLogin(AttributeTable replaced) {
+AttributeTable restored = table;
+table = restored.requiresLogin() ? restored : restored.withLoginOf(replaced);
+}
+
+@Override
+public byte tag() {
         return 10;
     }
 

@@ -60,15 +60,14 @@ public final class Call {
     }
 
     /// Creates a call for an HTTP request that is transcoded to a method.
-    public static Call of(Exchange exchange) {
+    public static Call of(Exchange exchange, Optional<Duration> timeout) {
         return new Call(
                 exchange.request().headers(),
                 CurrentRequest.get(),
                 Arrival.Entrance.HTTP,
                 exchange.request().remotePeer(),
                 Observation.NONE,
-                exchange.responseRoom(),
-                Optional.empty());
+                exchange.responseRoom(), timeout);
     }
 
     /// Returns a value of the call's metadata.
