@@ -1,14 +1,12 @@
 package concord.etcd;
 
-import concord.core.CountedRange;
-import concord.core.TxnResult;
 import com.google.protobuf.ByteString;
 import concord.core.Changes;
-import concord.core.Comparison;
 import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Consistency;
 import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
 import concord.core.Entry;
 import concord.core.Key;
@@ -16,6 +14,7 @@ import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Range;
 import concord.core.Txn;
+import concord.core.TxnResult;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
@@ -53,17 +52,17 @@ final class Candidates {
     Entry acquire(long lease, Value value) {
         Key key = Keys.key(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16))));
         Put put = Put.of(key, value).lifetime(new Lifetime.Leased(lease));
-TxnResult joined = client.ask(new KeyRequest.Execute(Txn.of(put, new CountedRange(range))));
-try {
-return awaitFirst(key, (CountedPage) joined.results().getLast());
-} catch (RuntimeException e) {
-leave(key, joined.revision());
-throw e;
-}
-}
+        TxnResult joined = client.ask(new KeyRequest.Execute(Txn.of(put, new CountedRange(range))));
+        try {
+            return awaitFirst(key, (CountedPage) joined.results().getLast());
+        } catch (RuntimeException e) {
+            leave(key, joined.revision());
+            throw e;
+        }
+    }
 
-private Entry awaitFirst(Key key, CountedPage joined) {
-for (CountedPage queue = joined; ; queue = read()) {
+    private Entry awaitFirst(Key key, CountedPage joined) {
+        for (CountedPage queue = joined; ; queue = read()) {
             Entry own =
                     queue.entries().stream()
                             .filter(it -> it.key().equals(key))
@@ -89,25 +88,21 @@ for (CountedPage queue = joined; ; queue = read()) {
                     changes -> changes.changes().stream().noneMatch(it -> keys.contains(it.key())));
         } catch (ConcordException.Compacted e) {
             // The caller reads the queue again.
-}
+        }
     }
 
     /// Gives up a place, unless a retry of the call has taken it over and may hold the lock by now.
-/// The call has ended, so neither its deadline nor its interrupt may apply.
-private void leave(Key key, long joinedAt) {
+    /// The call has ended, so neither its deadline nor its interrupt may apply.
+    private void leave(Key key, long joinedAt) {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            client.access()
-                    .store()
-                    .delete(Delete.of(key).when(Condition.modRevision(joinedAt)));
+            client.access().store().delete(Delete.of(key).when(Condition.modRevision(joinedAt)));
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }
     }
-
-    
 
     /// Passes on the changes after a revision until the listener returns false.
     void follow(long revision, Predicate<Changes> listener) {

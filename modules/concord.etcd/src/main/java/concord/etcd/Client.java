@@ -81,11 +81,12 @@ final class Client {
 
     <R> R ask(Request<R> request, Consistency level) {
         R answer = ask(access(), request, level);
-if (request instanceof ProtocolRequest.Inspect) {
-// While catching up for the read, this member may have learnt that credentials are required.
-var _ = access();
-}
-return answer;
+        if (request instanceof ProtocolRequest.Inspect) {
+            // While catching up for the read, this member may have learnt that credentials are
+            // required.
+            var _ = access();
+        }
+        return answer;
     }
 
     /// Reads or renews a lease, for which its id is credential enough unless `auth.enabled` is on.

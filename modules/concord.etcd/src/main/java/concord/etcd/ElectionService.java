@@ -1,10 +1,10 @@
 package concord.etcd;
 
-import concord.core.Comparison;
-import concord.core.Condition;
 import com.google.protobuf.Message;
 import concord.core.Amend;
 import concord.core.Change;
+import concord.core.Comparison;
+import concord.core.Condition;
 import concord.core.CountedPage;
 import concord.core.Delete;
 import concord.core.Entry;
@@ -104,8 +104,12 @@ record ElectionService(Node node) {
             throw EtcdError.other(Code.UNKNOWN, "\"leader\" field must be provided");
         }
         Key key = Keys.key(request.getLeader().getKey());
-        Condition isSame = new Condition.Numbered(Condition.Target.CREATE_REVISION, Comparison.EQUAL, request.getLeader().getRev());
-Txn txn = Txn.when(key, Condition.PRESENT).and(key, isSame).then(write.apply(key));
+        Condition isSame =
+                new Condition.Numbered(
+                        Condition.Target.CREATE_REVISION,
+                        Comparison.EQUAL,
+                        request.getLeader().getRev());
+        Txn txn = Txn.when(key, Condition.PRESENT).and(key, isSame).then(write.apply(key));
         return client.ask(new KeyRequest.Execute(txn)).succeeded();
     }
 

@@ -1,13 +1,12 @@
 package concord.etcd;
 
-import java.time.Duration;
-import concord.etcd.pb.WatchResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
 import concord.core.ConcordException;
 import concord.core.ErrorCode;
 import concord.core.Settings;
+import concord.etcd.pb.WatchResponse;
 import concord.web.grpc.wire.Call;
 import concord.web.grpc.wire.Refusal;
 import concord.web.grpc.wire.RefusalException;
@@ -18,6 +17,7 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.helidon.http.Status;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +29,9 @@ final class Gateway {
     private static final String TYPE = "application/json";
 
     /// Ends a lock or election call that waits in silence, since its client may be gone.
-private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+    private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
-private Gateway() {}
+    private Gateway() {}
 
     static Stream<Route> routes(List<Rpc> rpcs, Settings settings) {
         // Leaves room for Base64 and field names.
@@ -68,7 +68,12 @@ private Gateway() {}
             if (requests.size() > 1 && type.clientSendsOneMessage()) {
                 throw new ConcordException.InvalidRequest("the body has more than one JSON object");
             }
-            Call call = Call.of(exchange, type.clientSendsOneMessage() ? Optional.of(WAIT_MAX) : Optional.empty());
+            Call call =
+                    Call.of(
+                            exchange,
+                            type.clientSendsOneMessage()
+                                    ? Optional.of(WAIT_MAX)
+                                    : Optional.empty());
             if (type != MethodType.UNARY) {
                 return stream(Responses.start(rpc, call, requests));
             }
@@ -108,10 +113,10 @@ private Gateway() {}
     }
 
     private static String line(Message message) {
-ObjectNode result = MessageJson.write(message);
-if (message instanceof WatchResponse watch && !watch.getCreated() && !watch.getCanceled()) {
-result.withArrayProperty("events"); // for clients that expect no progress reports
-}
+        ObjectNode result = MessageJson.write(message);
+        if (message instanceof WatchResponse watch && !watch.getCreated() && !watch.getCanceled()) {
+            result.withArrayProperty("events"); // for clients that expect no progress reports
+        }
         return "{\"result\":" + result + "}\n";
     }
 

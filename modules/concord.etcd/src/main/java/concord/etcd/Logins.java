@@ -1,6 +1,5 @@
 package concord.etcd;
 
-import java.net.InetSocketAddress;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
@@ -11,6 +10,7 @@ import concord.etcd.pb.StoredUser;
 import concord.web.grpc.wire.Call;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -50,10 +50,10 @@ final class Logins {
                 accounts.read(Consistency.EVENTUAL).stored.getEnabled()
                         && !concord.settings().get(Settings.AUTH_ENABLED);
         if (isOpen && call.arrival().remote().orElseThrow() instanceof InetSocketAddress remote) {
-User anyone = User.anyoneAt(remote.getHostString());
-return concord.admitAs(() -> anyone, call.arrival());
-}
-return admit(call);
+            User anyone = User.anyoneAt(remote.getHostString());
+            return concord.admitAs(() -> anyone, call.arrival());
+        }
+        return admit(call);
     }
 
     Access admit(Call call) {

@@ -20,8 +20,8 @@ final class OpenWatch {
     final WatchCreateRequest request;
     final SignallingWatcher watcher;
 
-/// The store's revision when the watch was created.
-final long createdAt;
+    /// The store's revision when the watch was created.
+    final long createdAt;
 
     /// Whether the watch is in its stream's queue.
     final AtomicBoolean isQueued = new AtomicBoolean();
@@ -33,7 +33,7 @@ final long createdAt;
     private @Nullable Changes ahead;
 
     OpenWatch(long id, WatchCreateRequest request, SignallingWatcher watcher, long createdAt) {
-this.createdAt = createdAt;
+        this.createdAt = createdAt;
         this.id = id;
         this.request = request;
         this.watcher = watcher;

@@ -22,7 +22,7 @@ final class Passwords {
     private static final int ITERATIONS = 100_000;
     private static final int SALT_BYTES = 16;
     private static final int KEY_BYTES = 32;
-private static final int WAITING_MAX = 128;
+    private static final int WAITING_MAX = 128;
 
     /// Failed logins can occupy one processor at most.
     private static final Semaphore HASHING = new Semaphore(1, true);
@@ -61,7 +61,7 @@ private static final int WAITING_MAX = 128;
                         stored.getIterations(),
                         8 * KEY_BYTES);
         EtcdError.TOO_MANY_REQUESTS.throwIf(HASHING.getQueueLength() >= WAITING_MAX);
-HASHING.acquireUninterruptibly();
+        HASHING.acquireUninterruptibly();
         try {
             return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(spec)

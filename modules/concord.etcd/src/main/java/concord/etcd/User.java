@@ -25,9 +25,9 @@ record User(Token token, boolean isRoot, List<KeyPermission> permissions) implem
             Comparator.comparing(KeyPermission::getKey, Keys.ORDER);
 
     /// The caller of a method that needs no credentials. Each address has its own rate limit.
-static User anyoneAt(String host) {
-return new User(token("etcd@" + host, "anyone"), true, List.of());
-}
+    static User anyoneAt(String host) {
+        return new User(token("etcd@" + host, "anyone"), true, List.of());
+    }
 
     private static Token token(String id, String name) {
         return new Token(id, name, List.of("etcd"), Instant.EPOCH, Optional.empty());

@@ -85,14 +85,15 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
             return true;
         }
 
-        /// As in etcd, only a replay of history makes large responses. Many clients accept 4 MiB at most.
-private boolean hasRoom(OpenWatch watch) {
-if (bytes < SMALL_BATCH_BYTES) {
-return true;
-}
-boolean isReplay = events.getLast().getKv().getModRevision() < watch.createdAt;
-isLarge = isLarge || (isReplay && largeBatches.tryAcquire());
-return isReplay && isLarge && bytes < LARGE_BATCH_BYTES;
-}
+        /// As in etcd, only a replay of history makes large responses. Many clients accept 4 MiB at
+        /// most.
+        private boolean hasRoom(OpenWatch watch) {
+            if (bytes < SMALL_BATCH_BYTES) {
+                return true;
+            }
+            boolean isReplay = events.getLast().getKv().getModRevision() < watch.createdAt;
+            isLarge = isLarge || (isReplay && largeBatches.tryAcquire());
+            return isReplay && isLarge && bytes < LARGE_BATCH_BYTES;
+        }
     }
 }

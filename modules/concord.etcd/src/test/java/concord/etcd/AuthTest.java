@@ -1,13 +1,13 @@
 package concord.etcd;
 
-import concord.core.BackupDownload;
-import concord.core.Concord;
 import static concord.etcd.Served.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.BackupDownload;
+import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.spi.Arrival;
@@ -147,12 +147,13 @@ class AuthTest {
         assertEquals(INVALID, etcd.error("lease/revoke", "{'ID':1}"));
     }
 
-@Test
-void restoringABackupWithoutUsersKeepsAuthenticationOn() {
-try (Concord open = Concord.inMemory(); BackupDownload backup = open.backups().download()) {
-etcd.concord.backups().restore(backup.stream());
-}
-etcd.call("kv/range", "{'key':<a>}");
-assertEquals(DENIED, etcd.error("kv/range", "{'key':<z>}"));
-}
+    @Test
+    void restoringABackupWithoutUsersKeepsAuthenticationOn() {
+        try (Concord open = Concord.inMemory();
+                BackupDownload backup = open.backups().download()) {
+            etcd.concord.backups().restore(backup.stream());
+        }
+        etcd.call("kv/range", "{'key':<a>}");
+        assertEquals(DENIED, etcd.error("kv/range", "{'key':<z>}"));
+    }
 }

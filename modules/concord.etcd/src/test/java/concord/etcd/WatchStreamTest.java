@@ -76,7 +76,7 @@ class WatchStreamTest {
         etcd.call("kv/compaction", "{'revision':401}");
         long next = 2;
         for (; !response.has("canceled"); response = stream.next()) {
-assertTrue(response.path("events").size() <= 1, "large live events are not batched");
+            assertTrue(response.path("events").size() <= 1, "large live events are not batched");
             for (JsonNode event : response.path("events")) {
                 assertEquals(next++, event.at("/kv/mod_revision").asLong());
             }

@@ -164,6 +164,30 @@ class JetcdIT {
         }
     }
 
+    @Test
+    void an_abandoned_lock_call_leaves_the_queue_unless_it_was_retried() throws Exception {
+        ByteSequence name = bytes("retried");
+        Lock locks = client.getLockClient();
+        ByteSequence held = locks.lock(name, lease(600)).get().getKey();
+        long retrying = lease(600);
+        try (var _ = watch("retried/", put("elsewhere", "3"))) {
+            Client lost = Client.builder().endpoints("http://" + address).build();
+            var _ = lost.getLockClient().lock(name, retrying);
+            ByteSequence kept = next().getKeyValue().getKey();
+            var _ = lost.getLockClient().lock(name, lease(600));
+            ByteSequence abandoned = next().getKeyValue().getKey();
+            var retry = locks.lock(name, retrying);
+            assertEquals(kept, next().getKeyValue().getKey());
+
+            lost.close();
+
+            assertEquals(abandoned, next().getKeyValue().getKey());
+            locks.unlock(held).get();
+            assertEquals(kept, retry.get().getKey());
+            assertEquals(1, list("retried/").size());
+        }
+    }
+
     private long put(String key, String value) throws Exception {
         return kv.put(bytes(key), bytes(value)).get().getHeader().getRevision();
     }

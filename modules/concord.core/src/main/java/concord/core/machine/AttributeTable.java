@@ -40,13 +40,13 @@ public final class AttributeTable {
     }
 
     AttributeTable withLoginOf(AttributeTable other) {
-SortedMap<String, Attribute> merged = new TreeMap<>(other.byName);
-merged.values().removeIf(it -> !it.requiresLogin());
-byName.forEach(merged::putIfAbsent);
-return new AttributeTable(merged);
-}
+        SortedMap<String, Attribute> merged = new TreeMap<>(other.byName);
+        merged.values().removeIf(it -> !it.requiresLogin());
+        byName.forEach(merged::putIfAbsent);
+        return new AttributeTable(merged);
+    }
 
-void writeTo(DataOutput out) throws IOException {
+    void writeTo(DataOutput out) throws IOException {
         out.writeInt(byName.size());
         for (Map.Entry<String, Attribute> it : byName.entrySet()) {
             byte[] name = it.getKey().getBytes(StandardCharsets.UTF_8);

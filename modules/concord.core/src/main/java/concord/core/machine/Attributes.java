@@ -26,14 +26,15 @@ final class Attributes implements SnapshotSection {
         return follows;
     }
 
-    /// Keeps the accounts of the state that a backup replaces, if the cluster would otherwise be open.
-void keepLogin(AttributeTable replaced) {
-AttributeTable restored = table;
-table = restored.requiresLogin() ? restored : restored.withLoginOf(replaced);
-}
+    /// Keeps the accounts of the state that a backup replaces, if the cluster would otherwise be
+    /// open.
+    void keepLogin(AttributeTable replaced) {
+        AttributeTable restored = table;
+        table = restored.requiresLogin() ? restored : restored.withLoginOf(replaced);
+    }
 
-@Override
-public byte tag() {
+    @Override
+    public byte tag() {
         return 10;
     }
 

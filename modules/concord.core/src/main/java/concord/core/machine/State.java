@@ -85,7 +85,7 @@ final class State {
         fresh.history.start(revision, progress.time());
         fresh.answers.merge(answers, progress.time());
         fresh.sessions = sessions;
-fresh.attributes.keepLogin(attributes.table());
+        fresh.attributes.keepLogin(attributes.table());
         fresh.derive();
         return fresh;
     }

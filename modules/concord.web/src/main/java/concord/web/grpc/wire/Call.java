@@ -67,7 +67,8 @@ public final class Call {
                 Arrival.Entrance.HTTP,
                 exchange.request().remotePeer(),
                 Observation.NONE,
-                exchange.responseRoom(), timeout);
+                exchange.responseRoom(),
+                timeout);
     }
 
     /// Returns a value of the call's metadata.
