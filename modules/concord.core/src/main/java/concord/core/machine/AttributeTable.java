@@ -62,9 +62,14 @@ public final class AttributeTable {
         SortedMap<String, Attribute> byName = new TreeMap<>();
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
-            byName.put(
-                    SnapshotFormat.readText(in, in.readInt()),
-                    new Attribute(in.readLong(), Content.readValue(in), in.readBoolean()));
+            String name = SnapshotFormat.readText(in, in.readInt());
+long version = in.readLong();
+StoredValue value = Content.readValue(in);
+int login = in.readUnsignedByte();
+if (login > 1 || !byName.tailMap(name).isEmpty()) {
+throw new ConcordException.Damaged("an attribute is invalid or out of order");
+}
+byName.put(name, new Attribute(version, value, login == 1));
         }
         if (byName.size() != count) {
             throw new ConcordException.Damaged("an invalid count of attributes");
