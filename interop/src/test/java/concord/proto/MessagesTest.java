@@ -2,19 +2,27 @@ package concord.proto;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.core.Amend;
 import concord.core.Backup;
+import concord.core.Backups;
 import concord.core.Change;
+import concord.core.Changes;
 import concord.core.Comparison;
 import concord.core.Compression;
 import concord.core.Condition;
 import concord.core.Consistency;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Got;
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Leases;
 import concord.core.Lifetime;
 import concord.core.Member;
 import concord.core.Operation;
@@ -33,6 +41,7 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
 import concord.core.Written;
+import concord.core.auth.Access;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
@@ -93,7 +102,8 @@ class MessagesTest {
     }
 
     private Condition condition() {
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(7)) {
+            case 5 -> new Condition.Bytewise(one(Comparison.class), value());
             case 0 -> Condition.ALWAYS;
             case 1 -> Condition.PRESENT;
             case 2 -> Condition.ABSENT;
@@ -128,7 +138,7 @@ class MessagesTest {
     }
 
     private Operation operation() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(9)) {
             case 0 ->
                     new Put(
                             key(),
@@ -140,6 +150,17 @@ class MessagesTest {
             case 1 -> new Delete(key(), condition(), random.nextBoolean());
             case 2 -> Touch.of(key(), Duration.ofMillis(1 + random.nextInt(9_999)));
             case 3 -> Get.of(key());
+            case 4 ->
+                    new Amend(
+                            key(),
+                            perhaps(this::value),
+                            perhaps(this::lifetime),
+                            random.nextBoolean());
+            case 5 -> new CountedRange(range().at(random.nextInt(9)));
+            case 6 -> new DeleteRange(Range.prefix(bytes()), random.nextBoolean());
+            case 7 ->
+                    Txn.when(key(), new Condition.UpTo(perhaps(this::key), Condition.PRESENT))
+                            .then(operation());
             default -> range();
         };
     }
@@ -160,11 +181,13 @@ class MessagesTest {
     }
 
     private Result result() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(7)) {
             case 0 -> new Written(one(Outcome.class), random.nextInt(9), perhaps(this::entry));
             case 1 -> new Deleted(one(Outcome.class), random.nextInt(9), perhaps(this::entry));
             case 2 -> new Touched(one(Outcome.class), random.nextInt(9));
             case 3 -> new Got(perhaps(this::entry));
+            case 4 -> new CountedPage(List.of(entry()), random.nextInt(9), random.nextInt(9));
+            case 5 -> new DeletedRange(random.nextInt(9), random.nextInt(9), List.of(entry()));
             default -> new Page(List.of(entry(), entry()), perhaps(this::key), random.nextInt(9));
         };
     }
@@ -185,8 +208,10 @@ class MessagesTest {
                             random.nextBoolean(),
                             random.nextInt(9),
                             Stream.generate(this::result).limit(random.nextInt(4)).toList());
-            assertEquals(
-                    result, Transactions.result(Transactions.message(Txn.of(Get.of("a")), result)));
+            Operation[] gets = {Get.of("a"), Get.of("b"), Get.of("c")};
+            Txn nesting = Txn.of(Txn.of(gets).otherwise(gets));
+            TxnResult nested = new TxnResult(true, 1, List.of(result));
+            assertEquals(nested, Transactions.result(Transactions.message(nesting, nested)));
         }
     }
 

@@ -102,18 +102,18 @@ class DuplexCallsTest {
     }
 
     @Test
-void but_not_by_a_clients_goaway() throws IOException {
-endsWithTheRequests = true;
-try (FrameClient client = connect()) {
-exchange(client, 1, 0);
-client.send(FrameClient.GOAWAY, 0, 0, new byte[8]);
-client.data(1, REQUEST);
-assertEquals("0", client.trailers(1).get("grpc-status"));
-}
-}
+    void but_not_by_a_clients_goaway() throws IOException {
+        endsWithTheRequests = true;
+        try (FrameClient client = connect()) {
+            exchange(client, 1, 0);
+            client.send(FrameClient.GOAWAY, 0, 0, new byte[8]);
+            client.data(1, REQUEST);
+            assertEquals("0", client.trailers(1).get("grpc-status"));
+        }
+    }
 
-@Test
-void by_a_lost_connection() throws IOException {
+    @Test
+    void by_a_lost_connection() throws IOException {
         try (FrameClient client = connect()) {
             exchange(client, 1, 0);
             exchange(client, 3, FrameClient.END_STREAM);

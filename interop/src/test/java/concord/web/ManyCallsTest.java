@@ -59,12 +59,13 @@ class ManyCallsTest {
         }
     }
 
-    /// Updates cannot be deferred, because all streams share the window.
+    /// Helidon must not collect the credit itself: it loses some when streams run concurrently.
     @Test
-    void have_their_part_of_the_window_given_back_at_once() throws Exception {
+    void have_their_part_of_the_window_given_back_after_16_kib() throws Exception {
         try (CallServer server = new CallServer();
                 FrameClient client = new FrameClient(server.endpoint().address())) {
-            byte[] message = FrameClient.framed(CallServer.put("k", "1").toByteArray());
+            String value = '"' + "x".repeat(20_000) + '"';
+            byte[] message = FrameClient.framed(CallServer.put("k", value).toByteArray());
             client.call(1, "/concord.v1.Kv/Put");
             client.data(1, message);
             long given = 0; // the newest: the first makes the window larger
@@ -77,7 +78,7 @@ class ManyCallsTest {
                 }
                 frame = client.read();
             }
-            assertEquals(message.length, given);
+            assertEquals(16 << 10, given);
         }
     }
 }

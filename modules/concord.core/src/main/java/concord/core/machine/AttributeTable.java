@@ -9,16 +9,16 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// An immutable table of attributes. Every change creates a new instance.
 public final class AttributeTable {
 
-    private final SortedMap<String, Attribute> byName;
+    private final NavigableMap<String, Attribute> byName;
     private final boolean requiresLogin;
 
-    AttributeTable(SortedMap<String, Attribute> byName) {
+    AttributeTable(NavigableMap<String, Attribute> byName) {
         this.byName = byName;
         this.requiresLogin = byName.values().stream().anyMatch(Attribute::requiresLogin);
     }
@@ -34,13 +34,13 @@ public final class AttributeTable {
     }
 
     AttributeTable with(String name, Attribute attribute) {
-        SortedMap<String, Attribute> changed = new TreeMap<>(byName);
+        NavigableMap<String, Attribute> changed = new TreeMap<>(byName);
         changed.put(name, attribute);
         return new AttributeTable(changed);
     }
 
     AttributeTable withLoginOf(AttributeTable other) {
-        SortedMap<String, Attribute> merged = new TreeMap<>(other.byName);
+        NavigableMap<String, Attribute> merged = new TreeMap<>(other.byName);
         merged.values().removeIf(it -> !it.requiresLogin());
         byName.forEach(merged::putIfAbsent);
         return new AttributeTable(merged);
@@ -59,17 +59,17 @@ public final class AttributeTable {
     }
 
     static AttributeTable read(DataInput in) throws IOException {
-        SortedMap<String, Attribute> byName = new TreeMap<>();
+        NavigableMap<String, Attribute> byName = new TreeMap<>();
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             String name = SnapshotFormat.readText(in, in.readInt());
-long version = in.readLong();
-StoredValue value = Content.readValue(in);
-int login = in.readUnsignedByte();
-if (login > 1 || !byName.tailMap(name).isEmpty()) {
-throw new ConcordException.Damaged("an attribute is invalid or out of order");
-}
-byName.put(name, new Attribute(version, value, login == 1));
+            long version = in.readLong();
+            StoredValue value = Content.readValue(in);
+            int login = in.readUnsignedByte();
+            if (login > 1 || byName.ceilingKey(name) != null) {
+                throw new ConcordException.Damaged("an attribute is invalid or out of order");
+            }
+            byName.put(name, new Attribute(version, value, login == 1));
         }
         if (byName.size() != count) {
             throw new ConcordException.Damaged("an invalid count of attributes");

@@ -220,8 +220,8 @@ final class ReceivedFrames {
                 yield over;
             }
             case Frame.WINDOW_UPDATE -> over;
-// Helidon would disconnect, although the client still expects its responses (§6.8).
-case Frame.GOAWAY -> !streams.areAnswered();
+            // Helidon would disconnect, although the client still expects its responses (§6.8).
+            case Frame.GOAWAY -> !streams.areAnswered();
             default -> false;
         };
     }
