@@ -338,6 +338,26 @@ public final class RaftMember {
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "Raft did not shut down cleanly", e);
         }
+        RaftServer.Division now = division;
+        if (now != null) {
+            awaitVote(now);
+        }
+    }
+
+    /// Waits for a vote that is being saved under the division's monitor, which Ratis does not.
+    /// Another thread takes the monitor, so that the wait has a limit.
+    private static void awaitVote(RaftServer.Division closed) {
+        Runnable enter =
+                () -> {
+                    synchronized (closed) {
+                        LOG.log(System.Logger.Level.DEBUG, "Raft has shut down");
+                    }
+                };
+        try {
+            Thread.startVirtualThread(enter).join(OWN_END_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// Waits for Ratis to close itself, which it does from the apply thread after a snapshot fails

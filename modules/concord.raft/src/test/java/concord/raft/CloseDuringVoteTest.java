@@ -1,0 +1,39 @@
+package concord.raft;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.spi.Engine;
+import concord.core.spi.Machine;
+import concord.raft.server.RaftMember;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Ratis holds the division's monitor while it saves a vote, so the test holds it too.
+class CloseDuringVoteTest {
+
+    @Test
+    void close_waits_until_the_vote_is_saved(@TempDir Path directory) throws Exception {
+        try (Engines members = new Engines(directory, 1, Map.of())) {
+            members.open(Map.of("n1", Machine.FIRST_FORMAT));
+            Engine engine = members.of("n1");
+            RaftMember raft = ((RatisMode) field(engine, "mode")).raft();
+            Thread closing;
+            synchronized (field(raft, "division")) {
+                closing = Thread.ofPlatform().start(raft::close);
+                assertFalse(closing.join(Duration.ofSeconds(1)), "closed during the vote");
+            }
+            assertTrue(closing.join(Duration.ofMinutes(1)), "did not close after the vote");
+        }
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
+    }
+}
