@@ -30,24 +30,22 @@ final class Announcer implements AutoCloseable {
     }
 
     void start(List<String> urls) {
-        thread =
-                Thread.ofVirtual()
-                        .name("concord-announce")
-                        .start(() -> {
-                            try {
-                                while (true) {
-                                    Thread.sleep(
-                                            announce(String.join(",", urls)) ? RECHECK : RETRY);
-                                }
-                            } catch (InterruptedException e) {
-                                // closed
-                            }
-                        });
+        byte[] content = String.join(",", urls).getBytes(StandardCharsets.UTF_8);
+        thread = Thread.ofVirtual().name("concord-announce").start(() -> run(content));
     }
 
-    private boolean announce(String urls) {
+    private void run(byte[] content) {
         try {
-            byte[] content = urls.getBytes(StandardCharsets.UTF_8);
+            while (true) {
+                Thread.sleep(announce(content) ? RECHECK : RETRY);
+            }
+        } catch (InterruptedException e) {
+            // closed
+        }
+    }
+
+    private boolean announce(byte[] content) {
+        try {
             Attribute stored = node.attribute(name(node.id()), Consistency.EVENTUAL);
             boolean isCurrent =
                     Arrays.equals(stored.value().bytes(), content)

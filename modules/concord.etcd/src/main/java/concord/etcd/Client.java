@@ -6,6 +6,7 @@ import concord.core.CountedRange;
 import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Txn;
+import concord.core.TxnResult;
 import concord.core.face.AccessFace;
 import concord.core.request.Context;
 import concord.core.request.LeaseRequest;
@@ -80,13 +81,15 @@ final class Client {
     }
 
     <R> R ask(Request<R> request, Consistency level) {
-        R answer = ask(access(), request, level);
-        if (request instanceof ProtocolRequest.Inspect) {
-            // While catching up for the read, this member may have learnt that credentials are
-            // required.
-            var _ = access();
-        }
-        return answer;
+        return ask(access(), request, level);
+    }
+
+    /// Evaluates a read-only transaction.
+    TxnResult inspect(Txn txn, Consistency level) {
+        TxnResult result = ask(new ProtocolRequest.Inspect(txn), level);
+        // While catching up for the read, this member may have applied `auth enable`.
+        var _ = access();
+        return result;
     }
 
     /// Reads or renews a lease, for which its id is credential enough unless `auth.enabled` is on.
@@ -102,11 +105,10 @@ final class Client {
 
     /// Reads all of a range, up to its limit.
     CountedPage read(Range range, Consistency level) {
-        var inspect = new ProtocolRequest.Inspect(Txn.of(new CountedRange(range)));
-        return (CountedPage) ask(inspect, level).results().getFirst();
+        return (CountedPage) inspect(Txn.of(new CountedRange(range)), level).results().getFirst();
     }
 
-    /// Whether the caller asked to fail without a leader, and there is none.
+    /// Whether the call requires a leader (`hasleader`) while this member has none.
     boolean missesLeader() {
         return requiresLeader && !node.hasLeader();
     }

@@ -55,7 +55,7 @@ final class ClusterService {
         client.requireTokenIfConfigured();
         List<Member> members = lastKnown;
         if (members.isEmpty() || node.hasLeader()) {
-            var _ = node.revisions(Consistency.LEADER); // waits for the newest announcements
+            var _ = node.revision(Consistency.LEADER); // waits for the newest announcements
             members = node.concord().cluster().members();
         }
         return response(members);
@@ -99,7 +99,11 @@ final class ClusterService {
     }
 
     private Member find(Client client, long id, EtcdError missing) {
-        return client.access().cluster().members().stream()
+        return find(client.access().cluster().members(), id, missing);
+    }
+
+    private Member find(List<Member> members, long id, EtcdError missing) {
+        return members.stream()
                 .filter(it -> node.idOf(it.id()) == id)
                 .findFirst()
                 .orElseThrow(missing::exception);
@@ -117,7 +121,7 @@ final class ClusterService {
     private Message remove(Client client, MemberId request) {
         Cluster cluster = client.access().cluster();
         List<Member> before = cluster.members(); // a member that removes itself cannot ask later
-        String name = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND).id();
+        String name = find(before, request.getID(), EtcdError.MEMBER_NOT_FOUND).id();
         cluster.remove(name);
         return response(before.stream().filter(it -> !it.id().equals(name)).toList());
     }

@@ -23,8 +23,7 @@ final class Compaction {
     }
 
     void compact(Client client, long revision) {
-        EtcdError.FUTURE_REVISION.throwIf(
-                revision > client.ask(new ProtocolRequest.GetRevisions()).newest());
+        EtcdError.FUTURE_REVISION.throwIf(revision > client.ask(new ProtocolRequest.GetRevision()));
         Attribute last;
         do {
             last = node.attribute(ATTRIBUTE, Consistency.EVENTUAL);

@@ -53,7 +53,7 @@ final class EtcdEndpoint implements Endpoint {
         }
     }
 
-    static List<Rpc> rpcs(Settings settings, Node node, Announcer announcer) {
+    private static List<Rpc> rpcs(Settings settings, Node node, Announcer announcer) {
         Accounts accounts = new Accounts(node);
         Logins logins = new Logins(node, accounts, settings.get(EtcdSettings.TOKEN_TTL));
         Compaction compaction = new Compaction(node);

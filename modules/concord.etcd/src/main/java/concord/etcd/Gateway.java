@@ -12,6 +12,7 @@ import concord.web.grpc.wire.Refusal;
 import concord.web.grpc.wire.RefusalException;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
+import concord.web.http.Handler;
 import concord.web.http.Route;
 import io.grpc.MethodDescriptor.MethodType;
 import io.helidon.http.Status;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 final class Gateway {
 
     private static final String TYPE = "application/json";
+    private static final List<String> VERSIONS = List.of("/v3/", "/v3beta/", "/v3alpha/");
 
     /// Ends a lock or election call that waits in silence, since its client may be gone.
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
@@ -36,25 +38,16 @@ final class Gateway {
     static Stream<Route> routes(List<Rpc> rpcs, Settings settings) {
         // Leaves room for Base64 and field names.
         long bodyMaxBytes = 2 * settings.get(EtcdSettings.REQUEST_MAX_BYTES) + (64 << 10);
-        return Stream.of("/v3/", "/v3beta/", "/v3alpha/")
-                .flatMap(version ->
-                        rpcs.stream()
-                                .flatMap(rpc ->
-                                        paths(rpc)
-                                                .map(path ->
-                                                        Route.action(
-                                                                version + path,
-                                                                it ->
-                                                                        answer(
-                                                                                rpc,
-                                                                                it,
-                                                                                bodyMaxBytes)))));
+        return rpcs.stream().flatMap(rpc -> routes(rpc, it -> answer(rpc, it, bodyMaxBytes)));
     }
 
-    private static Stream<String> paths(Rpc rpc) {
-        return rpc.path().startsWith("lease/")
-                ? Stream.of(rpc.path(), "kv/" + rpc.path())
-                : Stream.of(rpc.path());
+    private static Stream<Route> routes(Rpc rpc, Handler handler) {
+        Stream<String> paths =
+                rpc.path().startsWith("lease/")
+                        ? Stream.of(rpc.path(), "kv/" + rpc.path())
+                        : Stream.of(rpc.path());
+        return paths.flatMap(path -> VERSIONS.stream().map(version -> version + path))
+                .map(path -> Route.action(path, handler));
     }
 
     static Answer json(JsonNode body) {

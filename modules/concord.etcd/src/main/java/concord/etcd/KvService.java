@@ -10,7 +10,6 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Written;
 import concord.core.request.KeyRequest;
-import concord.core.request.ProtocolRequest;
 import concord.etcd.pb.DeleteRangeRequest;
 import concord.etcd.pb.DeleteRangeResponse;
 import concord.etcd.pb.PutRequest;
@@ -83,9 +82,7 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
                 !reads.isEmpty()
                         && reads.stream().allMatch(it -> it.getRequestRange().getSerializable());
         TxnResult result =
-                client.ask(
-                        new ProtocolRequest.Inspect(txn),
-                        isSerializable ? Consistency.EVENTUAL : Consistency.STRONG);
+                client.inspect(txn, isSerializable ? Consistency.EVENTUAL : Consistency.STRONG);
         client.call().hold(result.bytes());
         return result;
     }

@@ -94,7 +94,7 @@ record MaintenanceService(Node node, Compaction compaction) {
 
     /// Hashes the entries at a revision. Members agree with each other, but not with etcd.
     private HashResponse.Builder hash(Client client, long revision) {
-        long newest = client.ask(new ProtocolRequest.GetRevisions()).newest();
+        long newest = client.ask(new ProtocolRequest.GetRevision());
         Range all =
                 compaction.at(Range.all(), revision > 0 ? revision : newest, Consistency.EVENTUAL);
         CRC32C hash = new CRC32C();

@@ -95,11 +95,11 @@ final class Node {
 
     /// The newest revision that this member has applied.
     long revision() {
-        return revisions(Consistency.EVENTUAL).newest();
+        return revision(Consistency.EVENTUAL);
     }
 
-    ProtocolRequest.Revisions revisions(Consistency level) {
-        return ask(new ProtocolRequest.GetRevisions(), level);
+    long revision(Consistency level) {
+        return ask(new ProtocolRequest.GetRevision(), level);
     }
 
     Attribute attribute(String name, Consistency level) {

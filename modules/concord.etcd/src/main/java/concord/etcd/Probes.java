@@ -52,7 +52,7 @@ record Probes(Node node, Announcer announcer) {
                 }
                 announcer.await();
             }
-            var _ = node.revisions(level);
+            var _ = node.revision(level);
             return Optional.empty();
         } catch (ConcordException e) {
             return Optional.of(String.valueOf(e.getMessage()));

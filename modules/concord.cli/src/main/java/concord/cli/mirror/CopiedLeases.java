@@ -101,7 +101,7 @@ final class CopiedLeases implements AutoCloseable {
         }
     }
 
-    /// A user who may not list leases still gets those that have keys.
+    /// Empty if permission is denied. Leases with keys are then still copied with those keys.
     private Set<Long> listed() throws IOException, InterruptedException {
         try {
             return source.leases();

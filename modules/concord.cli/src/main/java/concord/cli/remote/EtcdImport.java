@@ -63,7 +63,7 @@ final class EtcdImport {
         try (Gateway etcd = new Gateway(urls, tls(), login(), call.shell().terminal()::complain)) {
             Source source = new Source(etcd, range);
             Position start = source.head();
-            makeRoom(source, range);
+            makeRoom(source);
             exitCode.complete(copy(source, start));
             return exitCode.join();
         } finally {
@@ -72,8 +72,8 @@ final class EtcdImport {
     }
 
     /// A copy over an earlier one would keep the keys that etcd has deleted since.
-    private void makeRoom(Source source, Range range) throws IOException, InterruptedException {
-        long existing = call.store().count(range);
+    private void makeRoom(Source source) throws IOException, InterruptedException {
+        long existing = call.store().count(source.range());
         if (existing > 0 && !call.flag(REPLACE)) {
             throw new IOException(
                     "nothing was imported: Concord already has "
@@ -88,7 +88,7 @@ final class EtcdImport {
                                 + FROM
                                 + " is a port of the target itself; give etcd's URL");
             }
-            call.store().deleteRange(range);
+            call.store().deleteRange(source.range());
         }
     }
 

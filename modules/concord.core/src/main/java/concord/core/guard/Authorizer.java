@@ -130,7 +130,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             case AuditRequest<?> _ -> caller.requireAdmin("the audit trail");
 
             case ProtocolRequest.Inspect(Txn txn) -> check(txn, context);
-            case ProtocolRequest.GetRevisions _ -> caller.requireValid();
+            case ProtocolRequest.GetRevision _ -> caller.requireValid();
             case ProtocolRequest.GetAttribute _, ProtocolRequest.SetAttribute _ ->
                     caller.requireAdmin("managing users and protocol state");
         }

@@ -20,7 +20,7 @@ public final class Caller {
     /// @param gate rechecks the caller's watches
     /// @param principal supplies the current permissions, or throws if the caller is no longer
     ///   valid
-    public Caller(Gate gate, Supplier<Principal> principal) {
+    Caller(Gate gate, Supplier<Principal> principal) {
         this.gate = gate;
         this.principal = principal;
     }

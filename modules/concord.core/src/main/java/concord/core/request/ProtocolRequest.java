@@ -27,16 +27,13 @@ public sealed interface ProtocolRequest<R> extends Request<R> {
         }
     }
 
-    /// Reads the bounds of the history.
-    record GetRevisions() implements ProtocolRequest<Revisions> {
+    /// Reads the newest revision.
+    record GetRevision() implements ProtocolRequest<Long> {
         @Override
         public @Nullable OperationKind kind() {
             return null;
         }
     }
-
-    /// The revisions that can be read, both inclusive.
-    record Revisions(long oldest, long newest) {}
 
     /// Reads an attribute.
     record GetAttribute(String name) implements ProtocolRequest<Attribute> {

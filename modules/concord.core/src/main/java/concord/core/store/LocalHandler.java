@@ -109,9 +109,7 @@ public final class LocalHandler implements Handler {
     private Object answer(ProtocolRequest<?> request, Context context) {
         return switch (request) {
             case ProtocolRequest.Inspect(var txn) -> keys.inspect(txn, context);
-            case ProtocolRequest.GetRevisions _ ->
-                    new ProtocolRequest.Revisions(
-                            upToDate(context).oldestRevision(), machine.counts().revision());
+            case ProtocolRequest.GetRevision _ -> upToDate(context).counts().revision();
             case ProtocolRequest.GetAttribute(String name) ->
                     upToDate(context).attributes().get(name);
             case ProtocolRequest.SetAttribute set ->

@@ -248,7 +248,7 @@ public final class Call {
             }
         } catch (InterruptedException e) {
             // An interrupt always means that the connection has closed.
-            end(cancelled());
+            cancel();
         }
     }
 }

@@ -161,7 +161,7 @@ final class GrpcStream implements LiveStream {
     private void lose() {
         gone = true;
         atEnd.accept(this);
-        call.end(Call.cancelled());
+        call.cancel();
         finishUnlessRunning();
     }
 
