@@ -103,6 +103,7 @@ public final class Main {
     private static void periods(World world, Plan plan, Report report) {
         SplittableRandom random = new SplittableRandom(plan.seed());
         Probe probe = new Probe(world.machines());
+        Schedule schedule = new Schedule(plan);
         List<Legacy> legacies = new ArrayList<>();
         Duration all = Duration.ofSeconds(plan.seconds());
         Duration period = all.compareTo(LONGEST_PERIOD) < 0 ? all : LONGEST_PERIOD;
@@ -110,7 +111,7 @@ public final class Main {
         for (int number = 1; System.nanoTime() < end; number++) {
             List<Fault> faults =
                     plan.sabotage() == Sabotage.NONE
-                            ? Schedule.random(plan, period, random.split())
+                            ? schedule.next(period, random.split())
                             : Schedule.revealing(plan.sabotage());
             report.event("period " + number + ": " + faults);
             new Period(world, plan, report, probe, number, random.split())

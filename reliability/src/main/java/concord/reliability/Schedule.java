@@ -19,24 +19,35 @@ final class Schedule {
     /// The approximate duration of a scenario, so that a period has one or two.
     private static final int PLAY_MILLIS = 20_000;
 
-    private Schedule() {}
+    private final Plan plan;
+    private final List<FaultKind> kinds;
+
+    /// The kinds that are still to come before any is repeated.
+    private final List<FaultKind> undrawn = new ArrayList<>();
+
+    Schedule(Plan plan) {
+        this.plan = plan;
+        this.kinds =
+                plan.faults().stream()
+                        .filter(kind -> plan.members() > 1 || !kind.needsOthers())
+                        .toList();
+    }
 
     /// Draws faults that take about this long in total.
-    static List<Fault> random(Plan plan, Duration length, RandomGenerator random) {
-        List<FaultKind> kinds = new ArrayList<>(plan.faults());
-        if (plan.members() == 1) {
-            kinds.removeIf(FaultKind::needsOthers);
-        }
+    List<Fault> next(Duration length, RandomGenerator random) {
         List<Fault> faults = new ArrayList<>();
         long left = length.toMillis();
         while (left > 0 && !kinds.isEmpty()) {
-            FaultKind kind = kinds.get(random.nextInt(kinds.size()));
+            if (undrawn.isEmpty()) {
+                undrawn.addAll(kinds);
+            }
+            FaultKind kind = undrawn.remove(random.nextInt(undrawn.size()));
             boolean joins =
                     !faults.isEmpty() && mayMeet(faults.getLast(), kind) && random.nextInt(3) == 0;
             Fault fault =
                     new Fault(
                             kind,
-                            target(plan, random),
+                            target(random),
                             random.nextInt(1 << 16),
                             Duration.ofMillis(random.nextInt(LENGTH_FROM_MILLIS, LENGTH_TO_MILLIS)),
                             Duration.ofMillis(random.nextInt(REST_TO_MILLIS)),
@@ -63,7 +74,7 @@ final class Schedule {
         };
     }
 
-    private static OptionalInt target(Plan plan, RandomGenerator random) {
+    private OptionalInt target(RandomGenerator random) {
         return random.nextBoolean()
                 ? OptionalInt.empty()
                 : OptionalInt.of(1 + random.nextInt(plan.members()));
