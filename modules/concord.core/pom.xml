@@ -15,6 +15,7 @@
   <description>The store's API, its state machine and the in-memory engine</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <test.jvm.args>-Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
   </properties>
 
