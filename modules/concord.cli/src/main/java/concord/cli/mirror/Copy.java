@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.Delete;
 import concord.core.Key;
+import concord.core.Lifetime;
 import concord.core.Operation;
 import concord.core.Outcome;
 import concord.core.Put;
@@ -87,7 +88,7 @@ public final class Copy implements AutoCloseable {
         if (lease == 0 || dryRun) {
             add(put, put.value().length());
         } else if (leases.copy(lease)) {
-            add(put.lease(lease), put.value().length());
+            add(put.lifetime(new Lifetime.Leased(lease)), put.value().length());
         } else {
             expired++;
             delete(entry);
