@@ -1,12 +1,15 @@
 package concord.proto;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.protobuf.ByteString;
 import concord.core.Amend;
 import concord.core.Backup;
 import concord.core.Change;
 import concord.core.Comparison;
 import concord.core.Compression;
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Consistency;
 import concord.core.CountedPage;
@@ -42,6 +45,8 @@ import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
 import concord.core.auth.Token;
+import concord.proto.v1.DeleteRangeRequest;
+import concord.proto.v1.KeyRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -286,5 +291,18 @@ class MessagesTest {
             assertEquals(Optional.of(level), Names.consistency(Names.message(Optional.of(level))));
         }
         assertEquals(Optional.empty(), Names.consistency(Names.message(Optional.empty())));
+    }
+
+    @Test
+    void deleting_every_key_needs_the_field_all() {
+        var all = Operations.message(DeleteRange.all());
+        assertEquals(DeleteRange.all(), Operations.operation(all));
+
+        var keys = KeyRange.newBuilder().setPrefix(ByteString.EMPTY);
+        var empty =
+                all.toBuilder()
+                        .setDeleteRange(DeleteRangeRequest.newBuilder().setKeys(keys))
+                        .build();
+        assertThrows(ConcordException.InvalidRequest.class, () -> Operations.operation(empty));
     }
 }

@@ -6,15 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.client.Client;
+import concord.core.DeleteRange;
 import concord.core.Key;
 import concord.core.Range;
 import concord.core.Store;
+import concord.core.Txn;
 import concord.core.Value;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -62,7 +68,7 @@ class EtcdImportIT {
     void cleanUp() {
         commands.forEach(command -> command.kill().end());
         etcds.forEach(etcd -> etcd.kill().end());
-        store.deleteRange(Range.all());
+        store.txn(Txn.of(DeleteRange.all()));
     }
 
     @Test
@@ -103,7 +109,7 @@ class EtcdImportIT {
         assertEquals(900, store.leases().get(keyless).orElseThrow().ttl().toSeconds());
 
         assertEnds(concord("delete --from json --to leased"), 0, "deleted 121");
-        store.deleteRange(Range.all());
+        store.txn(Txn.of(DeleteRange.all()));
         Files.writeString(directory.resolve("etcd.json"), etcd.run("get --from-key a -w json"));
         assertEnds(concord("import --raw etcd.json"), 0, "123 imported, 1 belong to a lease");
         assertBytesKept();
@@ -132,6 +138,25 @@ class EtcdImportIT {
         assertEnds(follower.terminate(), 0, "complete: 3 keys at etcd revision 9");
         assertEquals(3, store.count(Range.all()));
         assertTrue(store.get("app/last").isPresent());
+    }
+
+    @Test
+    void copies_a_lease_with_a_negative_id() throws Exception {
+        Etcdctl etcd = restartEtcd(port, false);
+        etcd.run("put first v");
+        HttpRequest grant =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v3/lease/grant"))
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"ID\": -7, \"TTL\": 600}"))
+                        .build();
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            assertEquals(
+                    200, http.send(grant, HttpResponse.BodyHandlers.discarding()).statusCode());
+        }
+        etcd.run("put leased v --lease=-7");
+
+        assertEnds(concord("import --from-etcd 127.0.0.1:" + port), 0, "imported");
+        assertEquals(List.of(Key.of("leased")), store.leases().keys(-7));
     }
 
     @Test

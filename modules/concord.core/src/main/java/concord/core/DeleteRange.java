@@ -14,8 +14,20 @@ public record DeleteRange(Range range, boolean returnsPrevious) implements Opera
         }
     }
 
+    /// Deletes every key.
+    public static DeleteRange all() {
+        return new DeleteRange(Range.all(), false);
+    }
+
     /// Deletes the keys of `range`.
+    ///
+    /// @throws ConcordException.InvalidRequest if it has no bounds, as with an empty prefix
     public static DeleteRange of(Range range) {
+        if (range.isWhole()) {
+            throw new ConcordException.InvalidRequest(
+                    "range has no bounds or an empty prefix, which would delete every key. If that"
+                            + " is meant, use store.txn(Txn.of(DeleteRange.all()))");
+        }
         return new DeleteRange(range, false);
     }
 

@@ -118,7 +118,8 @@ public interface Store {
 
     /// Deletes all keys of a range at one revision.
     ///
-    /// @throws ConcordException.InvalidRequest if the range has more than bounds
+    /// @throws ConcordException.InvalidRequest if the range has more than bounds, or none; see
+    ///   [DeleteRange#all]
     default DeletedRange deleteRange(Range range) {
         return (DeletedRange) txn(Txn.of(DeleteRange.of(range))).results().getFirst();
     }

@@ -130,11 +130,12 @@ public final class Operations {
     }
 
     private static DeleteRange deleteRange(DeleteRangeRequest request) {
-        if (!request.hasKeys()) {
+        Range range = Ranges.range(request.getKeys());
+        if (range.isWhole() != request.getAll()) {
             throw Unknown.request(
-                    "keys of delete_range is missing; an empty prefix means all keys");
+                    "delete_range needs either a prefix or bounds that are not empty, or all = true");
         }
-        return new DeleteRange(Ranges.range(request.getKeys()), request.getReturnPrevious());
+        return new DeleteRange(range, request.getReturnPrevious());
     }
 
     /// A delete as a message.
@@ -186,6 +187,7 @@ public final class Operations {
                     message.setDeleteRange(
                                     DeleteRangeRequest.newBuilder()
                                             .setKeys(Ranges.keys(range))
+                                            .setAll(range.isWhole())
                                             .setReturnPrevious(previous))
                             .build();
             case Txn nested -> message.setTxn(Transactions.message(nested)).build();

@@ -125,6 +125,14 @@ public abstract class StoreContract {
     }
 
     @Test
+    void anEmptyPrefixDeletesNothing() {
+        store().put("a", 1);
+        assertThrows(
+                ConcordException.InvalidRequest.class, () -> store().deleteRange(Range.prefix("")));
+        assertEquals(1, store().count(Range.all()));
+    }
+
+    @Test
     void aRangeIsDeletedAtOneRevision() {
         List.of("a/1", "a/2").forEach(key -> store().put(key, 1));
         long revision = store().put("b", 1).revision();
@@ -148,7 +156,7 @@ public abstract class StoreContract {
                 Txn.when("a", unchanged)
                         .then(
                                 new CountedRange(Range.all().at(first)),
-                                DeleteRange.of(Range.all()).returningPrevious());
+                                DeleteRange.all().returningPrevious());
         TxnResult result = store().txn(Txn.of(Put.of("key", Value.of("new")), nested));
         assertEquals(
                 new TxnResult(

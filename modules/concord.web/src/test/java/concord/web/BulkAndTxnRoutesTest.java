@@ -208,4 +208,41 @@ class BulkAndTxnRoutesTest {
                                 + "{\"range\":{\"prefix\":\"\"}}]}"));
         assertEquals(404, server.get("/kv/f").statusCode());
     }
+
+    @Test
+    void a_nested_transaction_deletes_a_range() throws Exception {
+        server.post(
+                "/kv/bulk",
+                """
+                {"operations": [{"key": "a/1", "value": 1}, {"key": "b", "value": 2}]}\
+                """);
+        Expect.ok(
+                """
+                {"succeeded":true,"revision":2,"responses":[{"txn":{"succeeded":false,"revision":2,\
+                "responses":[{"delete_range":{"deleted":1,"previous":[]}}]}}]}\
+                """,
+                server.post(
+                        "/txn",
+                        """
+                        {"success": [{"txn": {
+                          "compare": [{"key": "b", "target": "exists", "op": "=", "value": false}],
+                          "failure": [{"delete_range": {"prefix": "a/"}}]}}]}\
+                        """));
+    }
+
+    @Test
+    void deleting_every_key_needs_the_field_all() throws Exception {
+        server.post("/kv/bulk", "{\"operations\":[{\"key\":\"a\",\"value\":1}]}");
+        String delete = "{\"success\":[{\"delete_range\":";
+        for (String range : List.of("{}", "{\"prefix\":\"\"}", "{\"prefix\":\"a\",\"all\":true}")) {
+            Expect.refused(
+                    400,
+                    "INVALID_REQUEST",
+                    "needs either a prefix",
+                    server.post("/txn", delete + range + "}]}"));
+        }
+        Expect.okBegins(
+                "{\"succeeded\":true,\"revision\":2,",
+                server.post("/txn", delete + "{\"all\":true}}]}"));
+    }
 }

@@ -7,7 +7,9 @@ import concord.cli.mirror.Gateway;
 import concord.cli.mirror.Source;
 import concord.cli.mirror.Source.Position;
 import concord.core.ConcordException;
+import concord.core.DeleteRange;
 import concord.core.Range;
+import concord.core.Txn;
 import concord.tls.ClientTls;
 import concord.tls.TlsFile;
 import java.io.IOException;
@@ -88,7 +90,7 @@ final class EtcdImport {
                                 + FROM
                                 + " is a port of the target itself; give etcd's URL");
             }
-            call.store().deleteRange(source.range());
+            call.store().txn(Txn.of(new DeleteRange(source.range(), false)));
         }
     }
 
