@@ -4,6 +4,7 @@ import concord.core.Store;
 import concord.core.Value;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /// A leader election. One candidate leads at a time; when it resigns or dies, the next takes over.
 ///
@@ -33,6 +34,19 @@ public final class Election {
     public Optional<Leadership> campaign(String candidate, Duration patience) {
         return QueueEntry.acquire(store, prefix, Value.of(candidate), ttl, 1, patience)
                 .map(Leadership::new);
+    }
+
+    /// Campaigns in the background until the result is closed, rejoining after every loss or
+    /// outage.
+    ///
+    /// The callbacks alternate on one thread, so they should only start and stop the leader's work.
+    /// If one throws, the exception is logged and the candidate resigns and rejoins.
+    ///
+    /// @param candidate the identity that [#leader()] reports
+    /// @param onWon receives the fencing token when this candidate becomes leader
+    /// @param onLost runs when that leadership ends for any reason, including closing
+    public Candidacy nominate(String candidate, LongConsumer onWon, Runnable onLost) {
+        return new Candidacy(this, candidate, onWon, onLost);
     }
 
     /// Returns the identity of the current leader, if any.
