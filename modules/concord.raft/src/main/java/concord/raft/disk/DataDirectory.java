@@ -5,11 +5,7 @@ import concord.core.Settings;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Formation;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -47,33 +43,33 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final Path root;
-    private final FileChannel lockFile;
+    private final DirectoryLock lock;
 
-    private DataDirectory(Path root, FileChannel lockFile) {
+    private DataDirectory(Path root, DirectoryLock lock) {
         this.root = root;
-        this.lockFile = lockFile;
+        this.lock = lock;
     }
 
     /// Opens a directory, creating it if it is missing.
     ///
-    /// @throws ConcordException.OpenFailed if it is locked by another process, is not writable, or
-    ///   belongs to another member or a newer version
+    /// @throws ConcordException.OpenFailed if it is in use, is not writable, or belongs to another
+    ///   member or a newer version
     public static DataDirectory open(Path path, String node, String cluster) {
         Path root = path.toAbsolutePath().normalize();
-        @Nullable FileChannel lockFile = null;
+        @Nullable DirectoryLock lock = null;
         try {
             makeDirectory(root);
-            lockFile = lock(root);
+            lock = DirectoryLock.acquire(root);
             new FormatFile(root).require(FORMAT, node, cluster);
-            DataDirectory directory = new DataDirectory(root, lockFile);
+            DataDirectory directory = new DataDirectory(root, lock);
             new GroupReplacement(directory).settle();
             return directory;
         } catch (IOException e) {
-            closeQuietly(lockFile);
+            release(lock);
             throw new ConcordException.OpenFailed(
                     "data.dir " + root + " cannot be used: " + reason(e), e);
         } catch (ConcordException e) {
-            closeQuietly(lockFile);
+            release(lock);
             throw e;
         }
     }
@@ -203,44 +199,6 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         return root.resolve("repaired");
     }
 
-    private static FileChannel lock(Path root) throws IOException {
-        Path path = root.resolve("lock");
-        FileChannel channel =
-                FileChannel.open(
-                        path,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE);
-        try {
-            @Nullable FileLock lock = tryLock(channel);
-            if (lock == null) {
-                String holder = Files.readString(path).strip();
-                throw new ConcordException.OpenFailed(
-                        "data.dir "
-                                + root
-                                + " is in use by another member"
-                                + (holder.isEmpty() ? "" : " (process " + holder + ")")
-                                + ": stop that one, or give this one its own data.dir");
-            }
-            channel.truncate(0);
-            byte[] pid =
-                    Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
-            channel.write(ByteBuffer.wrap(pid), 0);
-            return channel;
-        } catch (IOException | ConcordException e) {
-            closeQuietly(channel);
-            throw e;
-        }
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null; // held by this process
-        }
-    }
-
     /// Replaces a file atomically and durably.
     static void writeDurably(Path path, CharSequence text) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
@@ -267,20 +225,15 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         };
     }
 
-    private static void closeQuietly(@Nullable FileChannel channel) {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                System.getLogger("concord")
-                        .log(System.Logger.Level.DEBUG, "cannot close the lock file", e);
-            }
+    private static void release(@Nullable DirectoryLock lock) {
+        if (lock != null) {
+            lock.close();
         }
     }
 
     @Override
     public void close() {
-        closeQuietly(lockFile);
+        lock.close();
     }
 
     /// A directory and all its descendants, parents first.

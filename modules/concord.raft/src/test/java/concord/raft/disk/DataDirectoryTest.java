@@ -24,7 +24,7 @@ class DataDirectoryTest {
         try (Concord first = new Durable(directory).open()) {
             var refused = refused(new Durable(directory));
             assertTrue(refused.contains("in use"), refused);
-            assertTrue(refused.contains("process " + ProcessHandle.current().pid()), refused);
+            assertTrue(refused.contains("in this process"), refused);
             assertTrue(first.status().ready());
         }
         new Durable(directory).open().close();
