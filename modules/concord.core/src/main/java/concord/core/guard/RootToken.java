@@ -41,7 +41,7 @@ public final class RootToken implements AutoCloseable {
     /// @param tokens creates the token
     /// @param context the timeout for that
     /// @param given the validated secret that the operator supplied, if any
-    /// @param file receives a generated secret; required unless one is supplied
+    /// @param file receives a generated secret; with neither, no token is created
     /// @param observer receives the outcome
     public RootToken(
             String node,
@@ -77,6 +77,15 @@ public final class RootToken implements AutoCloseable {
     }
 
     private void run() {
+        if (given.isEmpty() && file.isEmpty()) {
+            System.getLogger("concord")
+                    .log(
+                            System.Logger.Level.INFO,
+                            "This in-memory store has no root token, because it has no directory to write"
+                                    + " one to. Set CONCORD_ROOT_TOKEN, or create tokens with"
+                                    + " access().tokens().");
+            return;
+        }
         try {
             while (!hasAdmin()) {
                 if (engine.status().role() == Role.LEADER && engine.status().problem().isEmpty()) {
@@ -115,11 +124,7 @@ public final class RootToken implements AutoCloseable {
     }
 
     private void make() throws InterruptedException {
-        if (given.isEmpty() && file.isEmpty()) {
-            throw new ConcordException.NotFound(
-                    "CONCORD_ROOT_TOKEN is not set, and an in-memory store has no directory to"
-                            + " write a root token to");
-        }
+
         // Persist the secret before the token becomes valid, so a crash cannot lose it.
         String secret = given.orElseGet(() -> file.orElseThrow().prepared(LocalTokens::newSecret));
         var command =
