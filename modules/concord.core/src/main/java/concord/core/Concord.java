@@ -184,7 +184,7 @@ public final class Concord implements AutoCloseable {
                         new MemoryEngine(all, machine, observer, surroundings.wallClock()));
     }
 
-    /// The version of Concord, such as `0.1.0`; empty on the class path.
+    /// The version of Concord, such as `0.1.0`.
     public static String version() {
         return Release.version();
     }
