@@ -32,6 +32,11 @@ module concord.core {
     exports concord.core.value to
             concord.etcd;
 
+    // An application's Jackson 2 or 3 serializes keys and values.
+    opens concord.core.value to
+            com.fasterxml.jackson.databind,
+            tools.jackson.databind;
+
     uses concord.core.spi.EngineProvider;
     uses concord.core.spi.EndpointProvider;
     uses concord.core.spi.ObserverProvider;

@@ -7,6 +7,9 @@ import java.util.OptionalLong;
 
 /// A key with its value and metadata.
 ///
+/// Jackson serializes the key as text (`0x…` if it is not UTF-8) and the value as its JSON, or as
+/// Base64 if it is raw. It cannot read them back.
+///
 /// @param key the key
 /// @param value the value; JSON `null` if only keys were requested
 /// @param createRevision the revision that most recently created the key

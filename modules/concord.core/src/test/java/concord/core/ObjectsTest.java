@@ -125,4 +125,21 @@ class ObjectsTest {
     private String text(String key) {
         return store.get(key).orElseThrow().value().toString();
     }
+
+    @Test
+    void jacksonSerializesKeysAndValues() throws Exception {
+        store.put("one", new New("ann", 42));
+        var entry = Value.of(store.get("one").orElseThrow()).json();
+
+        assertEquals("one", entry.get("key").asText());
+        assertEquals("{\"name\":\"ann\",\"age\":42}", entry.get("value").toString());
+        assertEquals(
+                "[null,1.10,\"AQI=\"]",
+                new JsonMapper()
+                        .writeValueAsString(
+                                List.of(
+                                        Value.json("null"),
+                                        Value.json("1.10"),
+                                        Value.raw(new byte[] {1, 2}))));
+    }
 }

@@ -1,5 +1,6 @@
 package concord.core.value;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import concord.core.ConcordException;
 import concord.core.Key;
 import java.nio.ByteBuffer;
@@ -129,6 +130,7 @@ public final class StoredKey implements Key {
     }
 
     /// The text, or `0x…` where the bytes are not UTF-8.
+    @JsonValue
     @Override
     public String toString() {
         return text().orElseGet(() -> "0x" + HexFormat.of().formatHex(bytes));

@@ -1,5 +1,6 @@
 package concord.core.value;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
 import concord.core.Value;
@@ -7,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /// The only implementation of [Value]: a kind and bytes, as stored in the log and in snapshots.
 public final class StoredValue implements Value {
@@ -136,6 +138,12 @@ public final class StoredValue implements Value {
         }
         requireJson();
         return Json.read(array(), type);
+    }
+
+    /// Returns the content as JDK types, which both Jackson 2 and Jackson 3 can serialize.
+    @JsonValue
+    @Nullable Object content() {
+        return isJson() ? as(Object.class) : array();
     }
 
     private void requireJson() {
