@@ -132,16 +132,17 @@ spec:
           # A member opens HTTP when it has a cluster. A restart does not help it to form or join
           # one, so the probe allows a day.
           startupProbe:
-            httpGet: {path: /api/v1/health/live, port: http}
+            tcpSocket: {port: http}
             periodSeconds: 1
             failureThreshold: 86400
-          # Probes are answered even when the server is at its connection limit.
+          # The metrics port stays plain HTTP when clients need TLS and a certificate, which the
+          # kubelet does not have.
           livenessProbe:
-            httpGet: {path: /api/v1/health/live, port: http}
+            httpGet: {path: /livez, port: metrics}
             periodSeconds: 10
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /api/v1/health/ready, port: http}
+            httpGet: {path: /readyz, port: metrics}
             periodSeconds: 2
           resources:
             requests: {cpu: 500m, memory: 1Gi}

@@ -55,4 +55,26 @@ class ContainerFilesTest {
         assertTrue(image.contains("CONCORD_METRICS_HOST=0.0.0.0"));
         assertTrue(image.contains("EXPOSE 4000 7000 9568\n"));
     }
+
+    @Test
+    void probes_need_no_certificate() throws IOException {
+        String manifests = text("deploy/kubernetes/concord.yaml");
+        assertEquals("tcpSocket: {port: http}", found("startupProbe:\\s+(.*)", manifests).group(1));
+        assertEquals(
+                "httpGet: {path: /livez, port: metrics}",
+                found("livenessProbe:\\s+(.*)", manifests).group(1));
+        assertEquals(
+                "httpGet: {path: /readyz, port: metrics}",
+                found("readinessProbe:\\s+(.*)", manifests).group(1));
+    }
+
+    @Test
+    void a_pod_leaves_its_service_before_it_stops_and_has_time_to_stop() throws IOException {
+        String manifests = text("deploy/kubernetes/concord.yaml");
+        int pause =
+                Integer.parseInt(
+                        found("preStop:\\s+sleep: \\{seconds: (\\d+)", manifests).group(1));
+        int grace = Integer.parseInt(found("GracePeriodSeconds: (\\d+)", manifests).group(1));
+        assertTrue(pause > 0 && pause <= grace / 2, pause + " s of " + grace + " s");
+    }
 }
