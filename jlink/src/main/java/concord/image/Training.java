@@ -48,7 +48,7 @@ public final class Training {
     private static void ask(Path image, Path cache, Path directory) {
         Path concord = image.resolve("bin/concord");
         List<String> start = List.of("start", "--http-port", "0");
-        try (Server server = Server.run(concord, directory, Map.of(), start)) {
+        try (Server server = Server.run(concord, directory, QUICK_START, start)) {
             try (HttpApi api = new HttpApi(server.address())) {
                 expect(200, api.put("training", "\"ü\""));
             }
