@@ -1,7 +1,9 @@
 package concord.tls;
 
 import concord.core.ConcordException;
+import concord.core.spi.Typed;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -54,7 +56,7 @@ final class PemFile {
             if (Files.size(path) > MAX_BYTES) {
                 throw failure(file, "is larger than 1 MiB, too large for a PEM file", null);
             }
-            return Files.readString(path, StandardCharsets.ISO_8859_1); // takes any bytes
+            return text(Files.readAllBytes(path));
         } catch (NoSuchFileException e) {
             throw failure(file, "does not exist; check the path", e);
         } catch (AccessDeniedException e) {
@@ -72,6 +74,14 @@ final class PemFile {
                                     ? ((FileSystemException) e).getReason()
                                     : String.valueOf(e.getMessage())),
                     e);
+        }
+    }
+
+    private static String text(byte[] bytes) {
+        try {
+            return Typed.decoded(bytes);
+        } catch (CharacterCodingException e) {
+            return new String(bytes, StandardCharsets.ISO_8859_1); // any bytes may surround a block
         }
     }
 

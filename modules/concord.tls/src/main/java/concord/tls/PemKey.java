@@ -8,10 +8,10 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 
-/// Reads the private key of a PEM file: RSA or EC, not encrypted.
+/// Reads the private key of a PEM file: RSA, EC or EdDSA, not encrypted.
 final class PemKey {
 
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA");
+    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
     private PemKey() {}
 
@@ -58,7 +58,7 @@ final class PemKey {
                                     throw file.failure(
                                             "is '"
                                                     + block.label()
-                                                    + "', which is neither RSA nor EC",
+                                                    + "', which is not PKCS#8, PKCS#1 or SEC 1",
                                             null);
                         });
         for (String algorithm : ALGORITHMS) {
@@ -71,7 +71,7 @@ final class PemKey {
                         "this JDK does not support the key algorithm " + algorithm, e);
             }
         }
-        throw file.failure("has a private key that is neither RSA nor EC, or is damaged", null);
+        throw file.failure("has a private key that is not RSA, EC or EdDSA, or is damaged", null);
     }
 
     private static String converted(PemFile file) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 ///
 /// @param name the common prefix of their settings, such as `raft.tls`
 /// @param certificate the certificate followed by its intermediates; optional for a client
-/// @param key its private key: unencrypted PKCS#8, RSA or EC
+/// @param key its private key: unencrypted RSA, EC or EdDSA
 /// @param authority the CAs trusted for peers; if absent, a server requests no client certificate
 ///   and a client uses the JDK's trust store
 /// @param mutual whether peers use the same CAs, which must then trust this certificate too

@@ -9,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,13 @@ record TlsMaterial(
                         chain.getFirst(),
                         files.key().orElseThrow(),
                         it));
+        if (files.mutual() && key.filter(EdECKey.class::isInstance).isPresent()) {
+            // Ratis uses BoringSSL through Netty, which does not negotiate EdDSA.
+            throw new ConcordException.OpenFailed(
+                    files.key().orElseThrow()
+                            + " is an EdDSA key, which TLS between members does not support;"
+                            + " use an EC or RSA key");
+        }
         return new TlsMaterial(files, chain, key, authorities, trust(files, authorities));
     }
 
@@ -122,7 +130,11 @@ record TlsMaterial(
         try {
             Signature signature =
                     Signature.getInstance(
-                            "SHA256with" + (algorithm.equals("EC") ? "ECDSA" : "RSA"));
+                            switch (algorithm) {
+                                case "EC" -> "SHA256withECDSA";
+                                case "RSA" -> "SHA256withRSA";
+                                default -> algorithm;
+                            });
             signature.initSign(key);
             signature.update(text);
             byte[] signed = signature.sign();

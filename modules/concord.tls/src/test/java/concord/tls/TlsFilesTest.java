@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.ConcordException;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,23 @@ class TlsFilesTest {
         assertEquals(List.of(), material.warnings(Instant.now()));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"x-UTF-16LE-BOM", "UTF-16", "ISO-8859-1"})
+    void otherEncodingsAreRead(Charset charset) throws IOException {
+        Files.writeString(certificate, "Zürich\n" + member.certificatePem(), charset);
+        Files.writeString(key, member.keyPem(), charset);
+        assertEquals(List.of(member.certificate()), TlsMaterial.read(files()).chain());
+    }
+
+    @Test
+    void ed25519IsRefusedBetweenMembers() throws Exception {
+        KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        byte[] signed = authority.sign(plan("n2", until), keys.getPublic()).getEncoded();
+        Files.writeString(certificate, pem("CERTIFICATE", signed));
+        Files.writeString(key, pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        assertRefused("is an EdDSA key", "use an EC or RSA key");
+    }
+
     @Test
     void aMissingFileIsNamed() throws IOException {
         for (Path path : List.of(certificate, key, ca)) {
@@ -132,7 +150,7 @@ class TlsFilesTest {
         Files.writeString(certificate, member.certificatePem());
 
         Files.writeString(key, pem("PRIVATE KEY", noise));
-        assertRefused("raft.tls.key", "neither RSA nor EC, or is damaged");
+        assertRefused("raft.tls.key", "not RSA, EC or EdDSA, or is damaged");
     }
 
     @Test
@@ -155,7 +173,7 @@ class TlsFilesTest {
                 key, pem("EC PARAMETERS", new byte[10]) + pem("EC PRIVATE KEY", new byte[100]));
         assertRefused("names no curve, or is damaged", command);
         Files.writeString(key, pem("OPENSSH PRIVATE KEY", new byte[100]));
-        assertRefused("is 'OPENSSH PRIVATE KEY', which is neither RSA nor EC");
+        assertRefused("is 'OPENSSH PRIVATE KEY', which is not PKCS#8, PKCS#1 or SEC 1");
     }
 
     /// As `openssl ecparam -genkey` and cert-manager write it.
@@ -198,7 +216,7 @@ class TlsFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"EC", "RSA"})
+    @ValueSource(strings = {"EC", "RSA", "Ed25519"})
     void aKeyOfAnotherCertificateIsRefused(String algorithm)
             throws IOException, GeneralSecurityException {
         KeyPair other = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
