@@ -1,11 +1,10 @@
 package concord.cli.config;
 
-import concord.core.ConcordException;
 import concord.core.spi.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,42 +31,48 @@ public final class ConfigurationFile {
 
     /// Also matches common mistakes, such as `Concord.yaml` and `concord.yaml.txt`.
     private static final Pattern MEANT =
-            Pattern.compile("concord\\.ya?ml(\\.txt)?", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("concord\\.(ya?ml|json)(\\.txt)?", Pattern.CASE_INSENSITIVE);
 
     private ConfigurationFile() {}
 
     /// Returns the file to read, if any.
     ///
     /// @param named the value of the option, or null
-    /// @throws ConcordException.InvalidRequest if only a misnamed file exists
     public static Optional<Path> find(
             @Nullable String named, Map<String, String> environment, Path directory) {
-        String file = named == null ? environment.getOrDefault(VARIABLE, "") : named;
-        if (!file.isBlank()) {
-            return Optional.of(directory.resolve(Typed.path(file)));
-        }
-        Optional<Path> found =
-                DEFAULTS.stream().map(directory::resolve).filter(Files::exists).findFirst();
-        if (found.isEmpty()) {
-            misnamed(directory)
-                    .ifPresent(name -> {
-                        throw new ConcordException.InvalidRequest(
-                                name
-                                        + ": this file is not loaded automatically; rename it to"
-                                        + " concord.yaml, or pass it with "
-                                        + OPTION);
-                    });
-        }
-        return found;
+        String file = chosen(named, environment);
+        return file.isBlank()
+                ? DEFAULTS.stream().map(directory::resolve).filter(Files::exists).findFirst()
+                : Optional.of(directory.resolve(Typed.path(file)));
     }
 
-    private static Optional<String> misnamed(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> MEANT.matcher(name).matches())
-                    .min(Comparator.naturalOrder());
-        } catch (IOException e) {
-            return Optional.empty(); // treat an unlistable directory as empty
+    /// Returns a warning for each file that looks like the configuration but is not read. There are
+    /// none if the user chose a file.
+    static List<String> warnings(
+            @Nullable String named, Map<String, String> environment, Path directory) {
+        if (!chosen(named, environment).isBlank()) {
+            return List.of();
         }
+        Optional<Path> read = find(named, environment, directory);
+        String advice =
+                read.map(file -> "move its settings to " + file.getFileName())
+                        .orElse("rename it to concord.yaml");
+        List<String> warnings = new ArrayList<>();
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.sorted().toList()) {
+                String name = file.getFileName().toString();
+                if (MEANT.matcher(name).matches()
+                        && (read.isEmpty() || !Files.isSameFile(file, read.get()))) {
+                    warnings.add(name + " is not read; " + advice + ", or pass it with " + OPTION);
+                }
+            }
+        } catch (IOException e) {
+            // A server can start in a directory that it cannot list.
+        }
+        return warnings;
+    }
+
+    private static String chosen(@Nullable String named, Map<String, String> environment) {
+        return named == null ? environment.getOrDefault(VARIABLE, "") : named;
     }
 }

@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +74,7 @@ public final class SettingOptions {
     public Settings settings(CommandSpec spec) {
         ParseResult given = spec.commandLine().getParseResult();
         Configuration configuration = new Configuration(known);
-        file(given).ifPresent(configuration::file);
+        file(spec).ifPresent(configuration::file);
         configuration.environment(environment);
         for (Setting<?> setting : known) {
             @Nullable String text = given.matchedOptionValue(setting.option(), null);
@@ -87,14 +88,21 @@ public final class SettingOptions {
     }
 
     /// Returns the configuration file of an invocation, if any.
-    ///
-    /// @throws ConcordException.InvalidRequest if only a misnamed file exists
     public Optional<Path> file(CommandSpec spec) {
-        return file(spec.commandLine().getParseResult());
+        return ConfigurationFile.find(named(spec), environment, directory);
     }
 
-    private Optional<Path> file(ParseResult given) {
-        @Nullable String named = given.matchedOptionValue(ConfigurationFile.OPTION, null);
-        return ConfigurationFile.find(named, environment, directory);
+    /// Returns a warning for each file and setting of an invocation that has no effect.
+    public List<String> warnings(CommandSpec spec, Settings settings) {
+        List<String> warnings =
+                new ArrayList<>(ConfigurationFile.warnings(named(spec), environment, directory));
+        warnings.addAll(UnusedSettings.warnings(known, settings));
+        return warnings;
+    }
+
+    private static @Nullable String named(CommandSpec spec) {
+        return spec.commandLine()
+                .getParseResult()
+                .matchedOptionValue(ConfigurationFile.OPTION, null);
     }
 }

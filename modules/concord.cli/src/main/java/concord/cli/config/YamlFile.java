@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.composer.Composer;
@@ -35,6 +37,8 @@ public final class YamlFile {
 
     /// Common in text copied from web pages, but not whitespace to YAML.
     private static final char NO_BREAK_SPACE = '\u00a0';
+
+    private static final Pattern UNSPACED = Pattern.compile("[a-z][a-z.-]*:(?=\\S)");
 
     /// Receives each value.
     @FunctionalInterface
@@ -89,7 +93,9 @@ public final class YamlFile {
     private void section(String prefix, Node node, Values values, Faults faults) {
         if (!(node instanceof MappingNode mapping) || node.isRecursive()) {
             if (!isNull(node)) {
-                faults.found(line(node), "expected settings, such as 'http.port: 4000'");
+                faults.found(
+                        line(node),
+                        missingSpace(node).orElse("expected settings, such as 'http.port: 4000'"));
             }
             return;
         }
@@ -117,13 +123,27 @@ public final class YamlFile {
             case ScalarNode scalar when isNull(scalar) -> {
                 if (known.contains(name)) {
                     faults.found(line, name + " has no value");
-                } else if (known.stream().noneMatch(setting -> setting.startsWith(name + "."))) {
+                } else if (!isSection(name)) {
                     values.given(line, name, ""); // an unknown name, value or not
                 }
             }
+            case ScalarNode scalar when isSection(name) && missingSpace(scalar).isPresent() ->
+                    faults.found(line(scalar), missingSpace(scalar).orElseThrow());
             case ScalarNode scalar -> value(name, line, scalar.getValue(), values, faults);
             default -> faults.found(line, name + " must be one value or a list of values");
         }
+    }
+
+    private boolean isSection(String name) {
+        return known.stream().anyMatch(setting -> setting.startsWith(name + "."));
+    }
+
+    /// Explains `port:4001`, which YAML reads as one string.
+    private static Optional<String> missingSpace(Node node) {
+        Matcher name = UNSPACED.matcher(node instanceof ScalarNode text ? text.getValue() : "");
+        return name.lookingAt()
+                ? Optional.of("a space is missing after '" + name.group() + "'")
+                : Optional.empty();
     }
 
     private void value(String name, int line, String text, Values values, Faults faults) {
@@ -143,6 +163,9 @@ public final class YamlFile {
         }
         if (problem.contains("found character '`'")) {
             return "this is a Markdown code fence; remove the lines with ```";
+        }
+        if (String.valueOf(e.getContext()).contains("scanning an alias")) {
+            return "'*' starts an alias; put the value in quotes, or use 0.0.0.0 for all addresses";
         }
         if (problem.contains("found another document")) {
             return problem + "; remove the '---' line and everything after it";

@@ -54,6 +54,9 @@ public final class StartCommand implements Callable<Integer> {
             return foreground.refuse(e);
         }
         try (Log _ = Log.open(settings, terminal.err())) {
+            for (String warning : options.warnings(spec, settings)) {
+                System.getLogger("concord").log(System.Logger.Level.WARNING, warning);
+            }
             return foreground.run(settings, options.file(spec));
         }
     }

@@ -1,13 +1,11 @@
 package concord.cli.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.core.ConcordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,6 +19,10 @@ class ConfigurationFileTest {
 
     private Optional<Path> find() {
         return ConfigurationFile.find(null, Map.of(), directory);
+    }
+
+    private List<String> warnings() {
+        return ConfigurationFile.warnings(null, Map.of(), directory);
     }
 
     @Test
@@ -41,20 +43,35 @@ class ConfigurationFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Concord.yaml", "concord.yaml.txt", "CONCORD.YML"})
+    @ValueSource(strings = {"Concord.yaml", "concord.yaml.txt", "CONCORD.YML", "concord.json"})
     void aFileThatWouldNotBeReadIsNamed(String name) throws IOException {
         Files.createFile(directory.resolve(name));
 
-        var refused = assertThrows(ConcordException.InvalidRequest.class, this::find);
+        assertEquals(Optional.empty(), find());
+        assertEquals(
+                List.of(name + " is not read; rename it to concord.yaml, or pass it with --config"),
+                warnings());
+        assertEquals(List.of(), ConfigurationFile.warnings(name, Map.of(), directory));
+    }
 
-        assertTrue(String.valueOf(refused.getMessage()).startsWith(name), refused::toString);
+    @Test
+    void aSecondFileIsNamed() throws IOException {
+        Files.createFile(directory.resolve("concord.yml"));
+        assertEquals(List.of(), warnings());
+        Files.createFile(directory.resolve("concord.yaml"));
+        assertEquals(
+                List.of(
+                        "concord.yml is not read; move its settings to concord.yaml,"
+                                + " or pass it with --config"),
+                warnings());
     }
 
     @Test
     void otherFilesAreNobodysSettings() throws IOException {
-        Files.createFile(directory.resolve("concord.json"));
+        Files.createFile(directory.resolve("other.yaml"));
         Files.createFile(directory.resolve("concord.yaml.bak"));
 
         assertEquals(Optional.empty(), find());
+        assertEquals(List.of(), warnings());
     }
 }

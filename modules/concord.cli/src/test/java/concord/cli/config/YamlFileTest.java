@@ -1,7 +1,10 @@
 package concord.cli.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ConcordException;
 import concord.core.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class YamlFileTest {
 
@@ -80,5 +85,33 @@ class YamlFileTest {
         configuration.file(yaml("# nothing yet\n"));
 
         assertEquals(4000, configuration.settings().get(PORT));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'http:\n  port:4001'|:2: a space is missing after 'port:'",
+                "http.port:4001|:1: a space is missing after 'http.port:'",
+                "'http.host: *\n'|0.0.0.0 for all addresses",
+                "http: {host: ::1}|put the value in quotes",
+                "'http.port: 1\n---\n'|remove the '---' line",
+                "http.host: ~|http.host has no value",
+            })
+    @DisplayName("a common mistake is reported with its cause")
+    void mistakes(String text, String cause) throws IOException {
+        configuration.file(yaml(text));
+
+        var refused = assertThrows(ConcordException.InvalidRequest.class, configuration::settings);
+        assertTrue(String.valueOf(refused.getMessage()).contains(cause), refused::toString);
+    }
+
+    @Test
+    @DisplayName("a merge key adds the settings that its section does not set")
+    void merge() throws IOException {
+        configuration.file(yaml("http: {<<: {host: a, port: 1}, port: 2}"));
+
+        assertEquals("a", configuration.settings().get(HOST));
+        assertEquals(2, configuration.settings().get(PORT));
     }
 }

@@ -95,10 +95,13 @@ public final class Typed {
                 : time(text);
     }
 
-    /// Parses a duration, such as `500ms`, `30s`, `1m30s`, `1.5h` or `PT15M`. A bare number is
-    /// rejected, because it could mean milliseconds or seconds.
+    /// Parses a duration, such as `500ms`, `30s`, `1m30s`, `1.5h` or `PT15M`. A bare number other
+    /// than 0 is rejected, because it could mean milliseconds or seconds.
     public static Duration time(String given) {
         String text = word(given);
+        if (text.equals("0")) {
+            return Duration.ZERO;
+        }
         if (text.startsWith("p")) {
             try {
                 return Duration.parse(text);

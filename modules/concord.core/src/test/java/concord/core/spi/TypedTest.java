@@ -100,6 +100,7 @@ class TypedTest {
 
     @ParameterizedTest
     @CsvSource({
+        "0, PT0S",
         "500ms, PT0.5S",
         "5s, PT5S",
         "5 s, PT5S",

@@ -1,0 +1,57 @@
+package concord.cli.config;
+
+import concord.core.Setting;
+import concord.core.Settings;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds settings of features that are off by default and were not turned on.
+
+final class UnusedSettings {
+
+    /// @param settings a regular expression for the names of the feature's settings
+    /// @param toggle the setting that turns it on
+    /// @param off the values of that setting that leave it off
+    private record Feature(String settings, String toggle, List<String> off) {
+
+        Stream<String> warnings(List<Setting<?>> known, Settings given) {
+            return known.stream()
+                    .filter(it -> it.name().equals(toggle))
+                    .flatMap(
+                            it -> off.stream().filter(text -> given.get(it).equals(it.parse(text))))
+                    .flatMap(value ->
+                            changed(known, given)
+                                    .map(name ->
+                                            "%s has no effect while %s is %s"
+                                                    .formatted(name, toggle, value)));
+        }
+
+        private Stream<String> changed(List<Setting<?>> known, Settings given) {
+            return known.stream()
+                    .filter(it -> !given.get(it).equals(it.defaultValue()))
+                    .map(Setting::name)
+                    .filter(name -> name.matches(settings));
+        }
+    }
+
+    private static final List<Feature> FEATURES =
+            List.of(
+                    new Feature("audit\\..*", "audit.enabled", List.of("false")),
+                    new Feature("tracing\\..*", "tracing.enabled", List.of("false")),
+                    new Feature("etcd\\..*", "etcd.port", List.of("off")),
+                    new Feature(
+                            "cluster\\.dns-name",
+                            "cluster.discovery",
+                            List.of("static", "multicast")),
+                    new Feature(
+                            "cluster\\.(secret|multicast-group)",
+                            "cluster.discovery",
+                            List.of("static", "dns")));
+
+    private UnusedSettings() {}
+
+    /// Returns a warning for each such setting that differs from its default.
+    static List<String> warnings(List<Setting<?>> known, Settings given) {
+        return FEATURES.stream().flatMap(feature -> feature.warnings(known, given)).toList();
+    }
+}

@@ -1,0 +1,49 @@
+package concord.cli.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.core.Setting;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class UnusedSettingsTest {
+
+    private enum Discovery {
+        STATIC,
+        DNS,
+        MULTICAST
+    }
+
+    private static final List<Setting<?>> KNOWN =
+            List.of(
+                    Setting.flag("audit.enabled", false, ""),
+                    Setting.flag("audit.reads", false, ""),
+                    Setting.choice("cluster.discovery", Discovery.STATIC, ""),
+                    Setting.text("cluster.secret", "", Pattern.compile(".*"), "", ""));
+
+    private final Configuration configuration = new Configuration(KNOWN);
+
+    private List<String> warningsAfter(String name, String text) {
+        configuration.give("the test", name, text);
+        return UnusedSettings.warnings(KNOWN, configuration.settings());
+    }
+
+    @Test
+    void a_changed_setting_is_named_until_its_feature_is_on() {
+        assertEquals(List.of(), warningsAfter("audit.reads", "false"));
+        assertEquals(
+                List.of("audit.reads has no effect while audit.enabled is false"),
+                warningsAfter("audit.reads", "true"));
+        assertEquals(List.of(), warningsAfter("audit.enabled", "true"));
+    }
+
+    @Test
+    void a_setting_of_another_discovery_is_named_without_its_value() {
+        assertEquals(List.of(), warningsAfter("cluster.discovery", "dns"));
+        assertEquals(
+                List.of("cluster.secret has no effect while cluster.discovery is dns"),
+                warningsAfter("cluster.secret", "hidden"));
+        assertEquals(List.of(), warningsAfter("cluster.discovery", "multicast"));
+    }
+}
