@@ -95,4 +95,17 @@ class BackupCommandsTest {
             concord.run("backup", "verify", absent).failed();
         }
     }
+
+    @Test
+    void a_list_names_the_member_that_answered() {
+        try (Commands concord = commands()) {
+            assertEquals(
+                    "{\"backups\":[],\"member\":\"n1\"}",
+                    concord.run("backup", "list", "-o", "json").ok());
+            concord.with("CONCORD_ENDPOINT", concord.address() + "," + concord.address());
+            assertEquals(
+                    "concord: listing the backups of member n1 only",
+                    concord.run("backup", "list").warned());
+        }
+    }
 }

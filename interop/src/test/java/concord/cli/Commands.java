@@ -32,6 +32,14 @@ final class Commands implements AutoCloseable {
             return out.stripTrailing();
         }
 
+        /// Asserts success with a notice.
+        ///
+        /// @return standard error
+        String warned() {
+            assertEquals(ExitCode.OK, code, err);
+            return err.stripTrailing();
+        }
+
         /// Asserts a failure.
         ///
         /// @return standard error
@@ -58,7 +66,12 @@ final class Commands implements AutoCloseable {
     private boolean screen;
 
     Commands(Path directory, Settings settings) {
-        this.member = Concord.inMemory(settings);
+        this(directory, Concord.inMemory(settings));
+    }
+
+    /// Serves a member and takes ownership of it.
+    Commands(Path directory, Concord member) {
+        this.member = member;
         this.served = Served.over(member);
         this.directory = directory;
         environment.put("CONCORD_ENDPOINT", served.address());
@@ -83,6 +96,11 @@ final class Commands implements AutoCloseable {
     Commands typing(byte[] bytes) {
         in = bytes.clone();
         return this;
+    }
+
+    /// Sets standard input for the following commands, in UTF-8.
+    Commands typing(String text) {
+        return typing(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Makes the following commands write to a terminal.

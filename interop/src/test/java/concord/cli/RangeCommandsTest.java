@@ -220,4 +220,37 @@ class RangeCommandsTest {
         assertTrue(concord.run("query", "--prefix", "", "--delete").refused().contains("--all"));
         assertEquals("deleted 3", concord.run("query", "--delete", "--all").ok());
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"u:*", "u-*", "u/*/name", "é*"})
+    void a_glob_deletes_nothing(String glob) {
+        long keys = concord.member().status().keys();
+        String said = concord.run("query", "--pattern", glob, "--delete").refused();
+        assertTrue(said.contains("is a regular expression"), said);
+        assertEquals(
+                said, concord.run("query", "{\"pattern\":\"" + glob + "\"}", "--delete").refused());
+        assertEquals(keys, concord.member().status().keys());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ann.*", "^u/ann*", "ann[0-9]*", "ann\\d*"})
+    void a_regular_expression_with_a_star_deletes(String pattern) {
+        assertEquals("deleted 1", concord.run("query", "--pattern", pattern, "--delete").ok());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "watch --for 1ms",
+                "list --count",
+                "query",
+                "query --count",
+                "query --delete",
+                "delete",
+                "export -"
+            })
+    void a_star_in_a_prefix_is_explained(String command) {
+        String said = concord.run((command + " --prefix u/*").split(" ", -1)).warned();
+        assertTrue(said.contains("did you mean 'u/'?"), said);
+    }
 }

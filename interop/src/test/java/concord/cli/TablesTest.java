@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,5 +83,17 @@ class TablesTest {
         assertTrue(said.contains("line 3 of standard input: the row does not match"), said);
         assertTrue(said.contains("1 were imported before it"), said);
         assertEquals(1, concord.member().status().keys());
+    }
+
+    @Test
+    void name_the_line_of_a_wrong_cell() {
+        for (String before : List.of("", "a,1,\n", "a,\"x\ny\",\n\n")) {
+            String said =
+                    concord.typing("key,value,ttl\n" + before + "b,2,soon\n")
+                            .run("import", "-")
+                            .failed();
+
+            assertTrue(said.contains("line " + (2 + before.lines().count()) + " of"), said);
+        }
     }
 }

@@ -70,19 +70,24 @@ public final class BackupCommands {
                         "Each server stores its own backups. With several endpoints, only one is"
                                 + " queried.")
                 .example("concord backup list")
-                .runs(call -> {
-                    List<Backup> backups = backups(call).list();
-                    call.answer()
-                            .tell(
-                                    table(backups),
-                                    json ->
-                                            Answer.objects(
-                                                    json,
-                                                    "backups",
-                                                    backups,
-                                                    BackupCommands::write));
-                    return ExitCode.OK;
-                });
+                .runs(BackupCommands::list);
+    }
+
+    private static int list(Call call) throws IOException {
+        List<Backup> backups = backups(call).list();
+        String member = call.client().status().node();
+        Terminal terminal = call.shell().terminal();
+        if (terminal.errIsScreen() || ServerOptions.endpoints(call).contains(",")) {
+            terminal.complain("listing the backups of member " + member + " only");
+        }
+        call.answer()
+                .tell(
+                        table(backups),
+                        json -> {
+                            Answer.objects(json, "backups", backups, BackupCommands::write);
+                            json.writeStringField("member", member);
+                        });
+        return ExitCode.OK;
     }
 
     private static Table table(List<Backup> backups) {

@@ -5,6 +5,7 @@ import concord.cli.Terminal;
 import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Store;
+import concord.core.Value;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -14,16 +15,18 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `export`: writes entries as JSON Lines or CSV, for `import`.
+/// `export`: writes entries as JSON Lines, CSV or a plain object, for `import`.
 final class ExportCommand {
 
     private static final String FILE = "FILE";
     private static final String PREFIX = "--prefix";
     private static final String FORCE = "--force";
     private static final String CSV = "--csv";
+    private static final String OBJECT = "--object";
 
     private ExportCommand() {}
 
@@ -32,6 +35,7 @@ final class ExportCommand {
                 .parameter(FILE, "Output file, or '-' for standard output.")
                 .option(PREFIX, "PREFIX", "Only keys with this prefix. Default: all keys.")
                 .flag(CSV, "Writes CSV, for spreadsheets.")
+                .flag(OBJECT, "Writes one JSON object, without the prefix and without TTLs.")
                 .flag(FORCE, "Overwrites an existing file.")
                 .reads()
                 .note(
@@ -45,18 +49,11 @@ final class ExportCommand {
     }
 
     private static int export(Call call) throws IOException {
+        call.atMostOneOf(CSV, OBJECT);
         Range range = Range.prefix(call.option(PREFIX).orElse(""));
         String name = call.parameter(FILE);
         if (name.equals(Input.STANDARD)) {
-            Answer answer = call.answer();
-            if (call.flag(CSV)) {
-                answer.line(CsvCells.row(CsvCells.COLUMNS));
-            }
-            try (Stream<Entry> entries = call.store().stream(range)) {
-                for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
-                    answer.line(line(call, all.next()));
-                }
-            }
+            write(call, call.store(), range, call.answer()::line, _ -> {});
             return ExitCode.OK;
         }
         Path file = call.shell().file(name).toAbsolutePath();
@@ -69,9 +66,7 @@ final class ExportCommand {
                 Files.exists(file) && !Files.isRegularFile(file)
                         ? into(call, store, range, file) // never replace a pipe or device
                         : replace(call, store, range, file.toFile().getCanonicalFile().toPath());
-        if (count == 0) {
-            call.option(PREFIX).ifPresent(prefix -> Globs.explain(call, prefix));
-        }
+
         call.answer()
                 .tell(
                         "%d keys in %s".formatted(count, name),
@@ -102,25 +97,51 @@ final class ExportCommand {
     private static long into(Call call, Store store, Range range, Path file) throws IOException {
         Terminal terminal = call.shell().terminal();
         long total = terminal.errIsScreen() ? store.count(range) : 0; // counting scans the range
-        long count = 0;
         try (Progress progress = new Progress(terminal, "export", total);
-                Stream<Entry> entries = store.stream(range);
                 BufferedWriter out = Files.newBufferedWriter(file, StandardOpenOption.WRITE)) {
+            return write(call, store, range, line -> out.append(line).append('\n'), progress::at);
+        }
+    }
+
+    private static long write(
+            Call call, Store store, Range range, Table.Lines out, LongConsumer progress)
+            throws IOException {
+        long count = 0;
+        try (Stream<Entry> entries = store.stream(range)) {
             if (call.flag(CSV)) {
-                out.write(CsvCells.row(CsvCells.COLUMNS) + "\n");
+                out.line(CsvCells.row(CsvCells.COLUMNS));
+            } else if (call.flag(OBJECT)) {
+                out.line("{");
             }
             for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
-                out.write(line(call, all.next()));
-                out.write('\n');
-                progress.at(++count);
+                String line = line(call, all.next());
+                out.line(call.flag(OBJECT) && all.hasNext() ? line + "," : line);
+                progress.accept(++count);
             }
         }
+        if (call.flag(OBJECT)) {
+            out.line("}");
+        }
+        Globs.explainIfNone(call, call.option(PREFIX), count);
         return count;
     }
 
     private static String line(Call call, Entry entry) throws IOException {
+        if (call.flag(OBJECT)) {
+            return field(entry, call.option(PREFIX).orElse(""));
+        }
         return call.flag(CSV)
                 ? CsvCells.row(entry)
                 : Answer.object(json -> EntryFields.write(json, entry));
+    }
+
+    private static String field(Entry entry, String prefix) throws IOException {
+        Optional<String> key = entry.key().text();
+        if (key.isEmpty() || !entry.value().isJson()) {
+            throw new IOException(
+                    "a plain object cannot hold the raw bytes of '%s'; export without %s"
+                            .formatted(Table.clean(entry.key()), OBJECT));
+        }
+        return "  " + Value.of(key.get().substring(prefix.length())) + ": " + entry.value();
     }
 }

@@ -1,13 +1,14 @@
 package concord.cli.remote;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Detects glob wildcards, which users know from shells, Redis and ACLs. Concord has none: a prefix
 /// is literal, and a pattern is a regular expression.
 final class Globs {
 
-    /// A path with a trailing `*`, which as a regular expression repeats only the last character.
-    private static final Pattern GLOB = Pattern.compile("[\\w/:.-]*[\\w/]\\*");
+    /// Literal text with a `*`, which as a regular expression repeats only the last character.
+    private static final Pattern GLOB = Pattern.compile("(?=.*[^.]\\*)[^\\\\()\\[\\]{}|^$+]+");
 
     private Globs() {}
 
@@ -25,17 +26,28 @@ final class Globs {
         }
     }
 
+    /// Warns if a prefix ends with `*` and matched no key.
+    static void explainIfNone(Call call, Optional<String> prefix, long matches) {
+        if (matches == 0) {
+            prefix.ifPresent(it -> explain(call, it));
+        }
+    }
+
     /// Guards a delete against a pattern that was evidently meant as a glob.
     ///
     /// @throws UsageException if the pattern looks like a glob
     static void check(String pattern) {
         if (GLOB.matcher(pattern).matches()) {
-            String start = pattern.substring(0, pattern.length() - 1);
+            int star = pattern.indexOf('*');
+            String instead =
+                    star == pattern.length() - 1
+                            ? "To match a prefix, use --prefix " + pattern.substring(0, star)
+                            : "Use .* for any text, and ^ and $ for the ends of the key";
             throw new UsageException(
                     "the pattern is a regular expression, so '"
                             + pattern
-                            + "' matches anywhere in a key. To match a prefix, use --prefix "
-                            + start
+                            + "' matches anywhere in a key. "
+                            + instead
                             + ". To delete by this expression, write it as ("
                             + pattern
                             + ")");

@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -26,6 +27,7 @@ final class ImportCommand {
 
     private static final String FILE = "FILE";
     private static final String RAW = "--raw";
+    private static final String OBJECT = "--object";
     static final String IF_ABSENT = "--if-absent";
     static final String PREFIX = "--prefix";
     static final String DRY_RUN = "--dry-run";
@@ -38,16 +40,17 @@ final class ImportCommand {
     private static final Pattern TABLE =
             Pattern.compile("\\.[ct]sv(\\.gz)?$", Pattern.CASE_INSENSITIVE);
     private static final String NO_COLUMNS =
-            "CSV needs a header row with the columns key and value";
+            "CSV needs a header row with the columns key and value, on its first line";
 
     private final Call call;
     private final Store store;
-    private final Optional<String> prefix;
+    private final ImportedLine.Options options;
 
     /// The server's time, which governs expiry and may differ from the local clock.
     private final Instant now;
 
     private final Set<ImportForm> forms = EnumSet.noneOf(ImportForm.class);
+    private final Set<String> ignored = new TreeSet<>();
     private final List<Put> batch = new ArrayList<>();
     private int batchBytes;
     private long imported;
@@ -58,7 +61,8 @@ final class ImportCommand {
     private ImportCommand(Call call) throws IOException {
         this.call = call;
         this.store = call.store();
-        this.prefix = call.option(PREFIX);
+        this.options =
+                new ImportedLine.Options(call.option(PREFIX), call.flag(OBJECT), call.flag(RAW));
         this.now = store.now();
     }
 
@@ -73,8 +77,9 @@ final class ImportCommand {
                         .option(
                                 PREFIX,
                                 "TEXT",
-                                "Imports each field of an object as a key with this prefix."
+                                "Prepends this text to every key of the file."
                                         + " With --from-etcd, copies only the keys that have it.")
+                        .flag(OBJECT, "Imports each field of a plain JSON object as a key.")
                         .flag(DRY_RUN, "Reads the input and writes nothing.")
                         .flag(RAW, "Keeps the values of an etcd or Consul export byte for byte.");
         return EtcdImport.on(command)
@@ -92,7 +97,7 @@ final class ImportCommand {
                                 + " entries stay in the store, and it is safe to import again.")
                 .example("concord import all.jsonl")
                 .example("echo '{\"key\": \"a\", \"value\": 1}' | concord import -")
-                .example("concord import --prefix app/ settings.json")
+                .example("concord import --object --prefix app/ settings.json")
                 .example("concord import --from-etcd http://127.0.0.1:2379 --follow")
                 .runs(ImportCommand::dispatch);
     }
@@ -102,6 +107,7 @@ final class ImportCommand {
             throw new UsageException("specify either a file or " + EtcdImport.FROM);
         }
         if (call.flag(EtcdImport.FROM)) {
+            call.atMostOneOf(EtcdImport.FROM, OBJECT);
             return new EtcdImport(call).run();
         }
         for (String option : EtcdImport.OPTIONS) {
@@ -115,7 +121,8 @@ final class ImportCommand {
     private int run() throws IOException {
         String name = call.parameter(FILE);
         if (name.equals(Input.STANDARD)) {
-            read(call.shell().terminal().in(), "standard input", 0);
+            name = "standard input";
+            read(call.shell().terminal().in(), name, 0);
         } else {
             Path file = call.shell().file(name);
             try (InputStream in = Files.newInputStream(file)) {
@@ -123,9 +130,20 @@ final class ImportCommand {
             }
         }
         for (ImportForm form : forms) {
-            if (!form.told().isEmpty() && !call.flag(RAW)) {
+            boolean isRequested = form == ImportForm.OBJECT ? options.plain() : options.raw();
+            if (!form.told().isEmpty() && !isRequested) {
                 call.shell().terminal().complain(name + " was read " + form.told());
             }
+        }
+        if (!ignored.isEmpty()) {
+            call.shell()
+                    .terminal()
+                    .complain(
+                            "%s: ignored the fields %s; an entry has %s"
+                                    .formatted(
+                                            name,
+                                            String.join(", ", ignored),
+                                            String.join(", ", ImportedLine.FIELDS)));
         }
         call.answer()
                 .tell(
@@ -154,7 +172,7 @@ final class ImportCommand {
         ImportSource values = ImportSource.of(size == 0 ? in : new CountedInput(in, progress::at));
         try (progress) {
             for (byte[] json = values.next(); json != null; json = values.next()) {
-                for (ImportedLine entry : ImportedLine.parse(json, prefix, call.flag(RAW))) {
+                for (ImportedLine entry : ImportedLine.parse(json, options)) {
                     take(entry);
                 }
                 if (size == 0) {
@@ -184,8 +202,13 @@ final class ImportCommand {
         }
     }
 
-    private void take(ImportedLine read) {
+    private void take(ImportedLine read) throws ImportedLine.WrongException {
         forms.add(read.form());
+        if (forms.size() > 1 && forms.contains(ImportForm.OBJECT)) {
+            throw new ImportedLine.WrongException(
+                    "some objects have the field 'key' and others do not");
+        }
+        ignored.addAll(read.ignored());
         if (read.lease()) {
             leased++;
             return;

@@ -14,6 +14,8 @@ import java.util.Optional;
 enum ImportForm {
     /// The output of `export`, `list -o json` and the HTTP API.
     CONCORD(""),
+    /// A field of a plain object, such as a configuration file.
+    OBJECT("as a plain object: each field is a key"),
     /// The output of `etcdctl get -w json`, with key and value in base64.
     ETCD("as an etcd export: keys and values were decoded; for etcd's clients, use --raw"),
     /// The output of `consul kv export`, with the value in base64.

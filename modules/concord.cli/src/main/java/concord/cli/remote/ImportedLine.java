@@ -1,15 +1,18 @@
 package concord.cli.remote;
 
+import com.fasterxml.jackson.core.JsonToken;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Put;
 import concord.core.Value;
+import concord.core.spi.Typed;
 import concord.json.JsonFields;
 import concord.json.JsonSlice;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,15 +24,45 @@ import java.util.Optional;
 /// @param expiresAt the absolute expiry time
 /// @param ttl the relative time to live, if given instead
 /// @param lease whether the key was attached to a lease
+/// @param ignored the names of the fields that Concord does not know
 record ImportedLine(
         ImportForm form,
         Key key,
         Value value,
         Optional<Instant> expiresAt,
         Optional<Duration> ttl,
-        boolean lease) {
+        boolean lease,
+        List<String> ignored) {
+
+    /// The fields of an entry. Revisions are exported but not imported: the store assigns new ones.
+    static final List<String> FIELDS =
+            List.of(
+                    "key",
+                    "value",
+                    "ttl",
+                    "expires_at",
+                    "encoding",
+                    "key_encoding",
+                    "lease",
+                    "revision",
+                    "create_revision",
+                    "version");
 
     private static final String FORM = "{\"key\": …, \"value\": …}";
+
+    /// How to read the input.
+    ///
+    /// @param prefix prepended to every key; with it, an object of no known form is a plain object
+    /// @param plain whether every object is a plain object, whatever its fields are called
+    /// @param raw whether the values of etcd and Consul stay bytes
+    record Options(Optional<String> prefix, boolean plain, boolean raw) {
+
+        private Key key(byte[] name) {
+            byte[] start = prefix.orElse("").getBytes(StandardCharsets.UTF_8);
+            return Key.of(
+                    ByteBuffer.allocate(start.length + name.length).put(start).put(name).array());
+        }
+    }
 
     /// Thrown for a malformed entry.
     static final class WrongException extends Exception {
@@ -42,14 +75,9 @@ record ImportedLine(
 
     /// Parses a single entry, an HTTP API or `etcdctl` response with several, or a plain object
     /// with one entry per field.
-    ///
-    /// @param prefix prepended to the field names of a plain object; if absent, plain objects are
-    ///   rejected
-    /// @param raw whether the values of etcd and Consul stay bytes
-    static List<ImportedLine> parse(byte[] json, Optional<String> prefix, boolean raw)
-            throws WrongException {
+    static List<ImportedLine> parse(byte[] json, Options options) throws WrongException {
         try {
-            return read(JsonFields.read(json, "the entry", FORM), prefix, raw);
+            return read(JsonFields.read(json, "the entry", FORM), options);
         } catch (ConcordException | DateTimeException | IllegalArgumentException e) {
             // The parser's "line 1" is relative to the entry, not to the file.
             throw new WrongException(
@@ -57,55 +85,82 @@ record ImportedLine(
         }
     }
 
-    private static List<ImportedLine> read(
-            JsonFields fields, Optional<String> prefix, boolean raw) {
-        if (!fields.has("key") && fields.has("kvs")) {
-            return all(fields.required("kvs"), raw);
+    private static List<ImportedLine> read(JsonFields fields, Options options) {
+        if (options.plain()) {
+            return plain(fields, options);
         }
-        if (prefix.isEmpty() && fields.all().size() == 1 && fields.has("header")) {
+        if (fields.has("key")) {
+            return List.of(entry(fields, options));
+        }
+        Optional<JsonSlice> entries =
+                fields.optional("kvs")
+                        .or(() -> nested(fields, "data", "entries"))
+                        .filter(it -> it.first() == JsonToken.START_ARRAY);
+        if (entries.isPresent()) {
+            return entries.get().list().stream()
+                    .map(it -> entry(it.object(FORM), options))
+                    .toList();
+        }
+        if (fields.all().size() == 1 && nested(fields, "header", "revision").isPresent()) {
             return List.of(); // etcdctl found no keys
         }
-        if (!fields.has("key") && fields.has("data")) {
-            return all(fields.required("data").object(FORM).required("entries"), raw);
+        if (options.prefix().isEmpty()) {
+            throw missing(fields, "key");
         }
-        if (prefix.isEmpty()) {
-            return List.of(read(fields, raw));
-        }
-        List<ImportedLine> entries = new ArrayList<>();
-        fields.all()
-                .forEach((name, value) ->
-                        entries.add(
-                                new ImportedLine(
-                                        ImportForm.CONCORD,
-                                        Key.of(prefix.get() + name),
-                                        value.value(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        false)));
-        return entries;
+        return plain(fields, options);
     }
 
-    private static List<ImportedLine> all(JsonSlice entries, boolean raw) {
-        return entries.list().stream().map(entry -> read(entry.object(FORM), raw)).toList();
+    private static Optional<JsonSlice> nested(JsonFields fields, String outer, String inner) {
+        return fields.optional(outer)
+                .filter(it -> it.first() == JsonToken.START_OBJECT)
+                .flatMap(it -> it.object(FORM).optional(inner));
     }
 
-    /// Reads an entry. Other fields, such as revisions, are ignored: the store assigns new ones.
-    private static ImportedLine read(JsonFields fields, boolean raw) {
-        if (!fields.has("key")) {
-            throw new ConcordException.InvalidRequest(
-                    fields.where()
-                            + " has no field 'key'; it must look like "
-                            + FORM
-                            + ". To import each field as a key, use --prefix");
-        }
+    private static List<ImportedLine> plain(JsonFields fields, Options options) {
+        return fields.all().entrySet().stream()
+                .map(field ->
+                        new ImportedLine(
+                                ImportForm.OBJECT,
+                                Key.of(options.prefix().orElse("") + field.getKey()),
+                                field.getValue().value(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                false,
+                                List.of()))
+                .toList();
+    }
+
+    private static ImportedLine entry(JsonFields fields, Options options) {
         ImportForm form = ImportForm.of(fields);
+        if (form == ImportForm.CONCORD && !fields.has("value")) {
+            throw missing(fields, "value");
+        }
         return new ImportedLine(
                 form,
-                form.key(fields),
-                form.value(fields, raw),
+                options.key(form.key(fields).bytes()),
+                form.value(fields, options.raw()),
                 fields.given("expires_at").map(ImportedLine::moment),
                 fields.given("ttl").filter(ttl -> !isNone(ttl)).map(JsonSlice::ttl),
-                fields.given("lease").filter(lease -> !isNone(lease)).isPresent());
+                fields.given("lease").filter(lease -> !isNone(lease)).isPresent(),
+                fields.all().keySet().stream().filter(name -> isIgnored(fields, name)).toList());
+    }
+
+    private static boolean isIgnored(JsonFields fields, String name) {
+        return switch (name) {
+            case "mod_revision" -> false;
+            case "flags" -> !isNone(fields.required(name));
+            default -> !FIELDS.contains(name);
+        };
+    }
+
+    private static ConcordException missing(JsonFields fields, String name) {
+        return new ConcordException.InvalidRequest(
+                fields.where()
+                        + " has no field '"
+                        + name
+                        + "'; it must look like "
+                        + FORM
+                        + ". To import each field as a key, use --object, with or without --prefix");
     }
 
     /// Redis uses -1 for "no expiry", and etcd uses 0 for "no lease".
@@ -114,11 +169,15 @@ record ImportedLine(
         return text.equals("-1") || text.equals("0") || text.equals("\"0\"");
     }
 
+    /// Also accepts a space for the `T`, and an offset without a colon, as `date +%z` prints it.
     private static Instant moment(JsonSlice text) {
         try {
-            return Instant.parse(text.text());
+            return Instant.parse(
+                    Typed.text(text.text())
+                            .replace(' ', 'T')
+                            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
         } catch (DateTimeException e) {
-            throw text.refused("must be a timestamp, such as 2026-11-26T10:00:00Z");
+            throw text.refused("must be a timestamp with a zone, such as 2026-11-26T10:00:00Z");
         }
     }
 

@@ -27,19 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// are required. The separator may be a comma, semicolon or tab.
 final class ImportedRows implements ImportSource {
 
-    /// The known columns, named like the JSON fields. Revisions are exported but not imported.
-    private static final List<String> COLUMNS =
-            List.of(
-                    "key",
-                    "value",
-                    "ttl",
-                    "expires_at",
-                    "encoding",
-                    "key_encoding",
-                    "lease",
-                    "revision",
-                    "create_revision",
-                    "version");
+    /// The columns are named like the JSON fields.
+    private static final List<String> COLUMNS = ImportedLine.FIELDS;
 
     private static final Pattern FIRST_LINE = Pattern.compile("[^\\r\\n]*");
     private static final Pattern SEPARATOR_LINE =
@@ -104,7 +93,6 @@ final class ImportedRows implements ImportSource {
                 if (rows.nextToken() == null) {
                     return null;
                 }
-                begun = rows.currentTokenLocation().getLineNr();
                 cells = row();
             }
         } catch (JsonProcessingException e) {
@@ -122,6 +110,9 @@ final class ImportedRows implements ImportSource {
     private Map<String, String> row() throws IOException {
         Map<String, String> cells = new LinkedHashMap<>();
         while (rows.nextToken() == JsonToken.FIELD_NAME) {
+            if (cells.isEmpty()) {
+                begun = rows.currentTokenLocation().getLineNr();
+            }
             String column = column(rows.currentName());
             rows.nextToken();
             if (COLUMNS.contains(column)) {

@@ -25,7 +25,7 @@ final class Input {
     /// @param what the name of the input, for error messages
     /// @throws UsageException if the input is not valid text
     static String text(Call call, String name, String what) throws IOException {
-        return text(bytes(call, name), what + " is not valid UTF-8");
+        return text(bytes(call, name), what + " is not valid UTF-8; save it as UTF-8");
     }
 
     /// Decodes bytes as UTF-8, or as their byte-order mark indicates.

@@ -187,6 +187,7 @@ final class KeyCommands {
                                 + " condition");
             }
             long deleted = isRange ? deleteRange(call) : deleteAll(call, prefix.orElseThrow());
+            Globs.explainIfNone(call, prefix, deleted);
             call.answer()
                     .tell("deleted " + deleted, json -> json.writeNumberField("deleted", deleted));
             return ExitCode.OK;

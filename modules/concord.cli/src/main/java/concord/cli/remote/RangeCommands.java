@@ -79,15 +79,16 @@ final class RangeCommands {
                                 + " and "
                                 + LIMIT);
             }
-            return tellCount(call, call.store().count(range));
+            return tellCount(call, call.option(PREFIX), call.store().count(range));
         }
-        if (Listing.print(call, call.store().stream(range), call.flag(KEYS_ONLY)) == 0) {
-            call.option(PREFIX).ifPresent(prefix -> Globs.explain(call, prefix));
-        }
+        long listed = Listing.print(call, call.store().stream(range), call.flag(KEYS_ONLY));
+        Globs.explainIfNone(call, call.option(PREFIX), listed);
         return ExitCode.OK;
     }
 
-    private static int tellCount(Call call, long count) throws IOException {
+    private static int tellCount(Call call, Optional<String> prefix, long count)
+            throws IOException {
+        Globs.explainIfNone(call, prefix, count);
         call.answer().tell(Long.toString(count), json -> json.writeNumberField("count", count));
         return ExitCode.OK;
     }
@@ -166,22 +167,24 @@ final class RangeCommands {
                             + " to confirm");
         }
         if (call.flag(DELETE)) {
-            call.option(PATTERN).ifPresent(Globs::check);
+            query.pattern().ifPresent(Globs::check);
         }
         Store store = call.store();
         if (call.flag(COUNT)) {
-            return tellCount(call, store.count(query));
+            return tellCount(call, query.prefix(), store.count(query));
         }
         if (call.flag(EXPLAIN)) {
             return tellPlan(call, store.explain(query));
         }
         if (call.flag(DELETE)) {
             long deleted = store.deleteWhere(query.isWhole() ? Query.all() : query);
+            Globs.explainIfNone(call, query.prefix(), deleted);
             call.answer()
                     .tell("deleted " + deleted, json -> json.writeNumberField("deleted", deleted));
             return ExitCode.OK;
         }
-        Listing.print(call, store.stream(query), query.keysOnly());
+        long listed = Listing.print(call, store.stream(query), query.keysOnly());
+        Globs.explainIfNone(call, query.prefix(), listed);
         return ExitCode.OK;
     }
 

@@ -78,13 +78,15 @@ final class TxnCommand {
         return ExitCode.OK;
     }
 
-    /// Reads the transaction from a file or the argument. Binary input is rejected as invalid JSON.
+    /// Reads the transaction from a file or the argument.
     private static Txn read(Call call) throws IOException {
         String given = call.parameter(TXN);
-        byte[] json =
+        String file = given.startsWith("@") ? given.substring(1) : given;
+        String text =
                 given.stripLeading().startsWith("{")
-                        ? given.getBytes(StandardCharsets.UTF_8)
-                        : Input.bytes(call, given.startsWith("@") ? given.substring(1) : given);
+                        ? given
+                        : Input.text(call, file, "the transaction");
+        byte[] json = text.getBytes(StandardCharsets.UTF_8);
         return TxnFields.read(JsonFields.read(json, "the transaction", TxnFields.FORM));
     }
 }

@@ -79,6 +79,7 @@ final class WatchCommand {
     }
 
     private static Watcher begin(Call call, Watch watch) throws IOException {
+        call.option(PREFIX).ifPresent(prefix -> Globs.explain(call, prefix));
         Watcher watcher = call.store().watch(watch);
         if (call.shell().terminal().errIsScreen() && !call.flag(FROM)) {
             call.shell().terminal().err().println("waiting for changes; press Ctrl-C to stop");

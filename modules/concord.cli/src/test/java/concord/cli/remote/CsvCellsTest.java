@@ -35,7 +35,9 @@ class CsvCellsTest {
 
     private static ImportedLine read(byte[] file) throws Exception {
         byte[] json = ImportSource.of(new ByteArrayInputStream(file)).next();
-        return ImportedLine.parse(json == null ? new byte[0] : json, Optional.empty(), false)
+        return ImportedLine.parse(
+                        json == null ? new byte[0] : json,
+                        new ImportedLine.Options(Optional.empty(), false, false))
                 .getFirst();
     }
 
@@ -102,7 +104,7 @@ class CsvCellsTest {
             delimiter = '|',
             value = {
                 "key,value#a,1,2|2|the row does not match the header row",
-                "key,value#a,\u00e4|1|is not valid UTF-8",
+                "key,value#a,\u00e4|2|is not valid UTF-8",
             })
     void says_what_is_wrong(String file, long line, String message) throws IOException {
         ImportSource rows =

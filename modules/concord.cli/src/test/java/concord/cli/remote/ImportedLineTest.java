@@ -31,7 +31,8 @@ class ImportedLineTest {
     private static List<ImportedLine> all(String json, @Nullable String prefix)
             throws ImportedLine.WrongException {
         return ImportedLine.parse(
-                json.getBytes(StandardCharsets.UTF_8), Optional.ofNullable(prefix), false);
+                json.getBytes(StandardCharsets.UTF_8),
+                new ImportedLine.Options(Optional.ofNullable(prefix), false, false));
     }
 
     private static List<Put> puts(String json, @Nullable String prefix) throws Exception {
@@ -174,5 +175,13 @@ class ImportedLineTest {
 
         String said = String.valueOf(wrong.getMessage());
         assertTrue(why == null || said.contains(why), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-11-26 12:00:00Z", "2026-11-26T13:00:00+0100"})
+    void an_expiry_may_have_a_space_or_a_compact_offset(String time) throws Exception {
+        String line = "{\"key\":\"k\",\"value\":1,\"expires_at\":\"" + time + "\"}";
+
+        assertEquals(Optional.of(NOW), parse(line).expiresAt());
     }
 }
