@@ -20,6 +20,10 @@ final class DeadHeir {
     }
 
     Optional<Runnable> play(Machine target) {
+        // A member that is still restarting would leave the leader without a majority.
+        if (!scene.requireAllWhole("before a transfer to a dead member")) {
+            return Optional.empty();
+        }
         Optional<Machine> leader = scene.probe().leader();
         if (leader.isEmpty() || scene.world().machines().size() < MAJORITY_WITHOUT_ONE) {
             return Optional.empty();
