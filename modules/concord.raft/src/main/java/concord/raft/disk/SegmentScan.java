@@ -160,7 +160,15 @@ final class SegmentScan {
                 && frame.crcOffset <= lastNonZero
                 && frame.hasIndex(lastIndex + 1, lastIndex + 1)
                 && !isCutWithinSum(offset, frame)
-                && !hasHole(offset, frame.crcOffset);
+                && !hasHole(offset, endOfSectors(frame));
+    }
+
+    /// Where the search for an unwritten sector of the next entry ends. Its last sector counts too
+    /// if the entry may have shared a sync with the data that follows.
+    private int endOfSectors(Frame frame) {
+        int end = frame.crcOffset + CRC_BYTES;
+        int sectorEnd = Math.ceilDiv(end, SECTOR_BYTES) * SECTOR_BYTES;
+        return lastIndex >= syncedIndex && sectorEnd <= lastNonZero ? sectorEnd : end;
     }
 
     /// Whether the data ends inside the entry's checksum and the written part is correct. A

@@ -2,19 +2,23 @@ package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Entries whose sum ends in zeros, which the preallocated rest of the file looks like too.
+/// Torn writes and damage, where zeros make them look alike.
 class SegmentScanTest {
 
     private static final int PREALLOCATED = 256;
+    private static final int SECTOR = 512;
     private static final int BODY = 24;
 
     /// Length, body and sum.
@@ -57,6 +61,48 @@ class SegmentScanTest {
         }
     }
 
+    /// A standalone member syncs each entry and records no index; Ratis syncs several at once.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5})
+    void losingAnyUnsyncedSectorsIsNeverDamage(int unsynced) {
+        Random random = new Random(unsynced);
+        for (int round = 0; round < 20_000; round++) {
+            int[] lengths = random.ints(1 + unsynced, 8, 3 * SECTOR).toArray();
+            byte[] segment = segmentOf(lengths);
+            int synced = segmentOf(lengths[0]).length - SECTOR;
+            for (int end = SECTOR; end <= segment.length; end += SECTOR) {
+                if (end > synced && random.nextInt(3) == 0) {
+                    Arrays.fill(segment, Math.max(synced, end - SECTOR), end, (byte) 0);
+                }
+            }
+            switch (SegmentScan.scan(segment, 0, unsynced == 1 ? SyncedIndex.UNKNOWN : 0)) {
+                case SegmentScan.Finding.Whole _ -> {}
+                case SegmentScan.Finding.Torn torn -> assertTrue(torn.offset() >= synced);
+                case SegmentScan.Finding.Damaged damaged -> fail("round " + round + ": " + damaged);
+            }
+        }
+    }
+
+    @Test
+    void losingTheLastSectorOfASyncedEntryIsDamage() {
+        byte[] segment = segmentOf(SECTOR, 2 * SECTOR);
+        Arrays.fill(segment, SECTOR, 2 * SECTOR, (byte) 0);
+        assertEquals(
+                new SegmentScan.Finding.Damaged(SegmentScan.HEADER.length),
+                SegmentScan.scan(segment, 0, 0));
+    }
+
+    /// Entries with bodies of these lengths, and a preallocated sector.
+    private static byte[] segmentOf(int... lengths) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(SegmentScan.HEADER);
+        for (int index = 0; index < lengths.length; index++) {
+            bytes.writeBytes(entry(index, lengths[index], -1));
+        }
+        bytes.writeBytes(new byte[SECTOR]);
+        return bytes.toByteArray();
+    }
+
     private static int start(byte[] segment) {
         return segment.length - PREALLOCATED - 2 * ENTRY;
     }
@@ -65,9 +111,9 @@ class SegmentScanTest {
     private static byte[] segment(int zeros) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes("RaftLog1".getBytes(StandardCharsets.US_ASCII));
-        bytes.writeBytes(entry(0, 0));
+        bytes.writeBytes(entry(0, BODY, 0));
         for (int salt = 0; ; salt++) {
-            byte[] entry = entry(1, salt);
+            byte[] entry = entry(1, BODY, salt);
             int sum = ByteBuffer.wrap(entry).getInt(ENTRY - Integer.BYTES);
             if (Integer.numberOfTrailingZeros(sum) / Byte.SIZE == zeros) {
                 bytes.writeBytes(entry);
@@ -78,11 +124,15 @@ class SegmentScanTest {
     }
 
     /// Term 1, the index, and a body without zeros but for those of the salt.
-    private static byte[] entry(int index, int salt) {
-        ByteBuffer entry = ByteBuffer.allocate(ENTRY);
-        entry.put((byte) BODY).put((byte) 0x08).put((byte) 1).put((byte) 0x10).put((byte) index);
+    private static byte[] entry(int index, int body, int salt) {
+        byte[] length =
+                body < 0x80
+                        ? new byte[] {(byte) body}
+                        : new byte[] {(byte) (body | 0x80), (byte) (body >> 7)};
+        ByteBuffer entry = ByteBuffer.allocate(length.length + body + Integer.BYTES);
+        entry.put(length).put((byte) 0x08).put((byte) 1).put((byte) 0x10).put((byte) index);
         entry.putInt(salt);
-        while (entry.position() < ENTRY - Integer.BYTES) {
+        while (entry.remaining() > Integer.BYTES) {
             entry.put((byte) 'x');
         }
         CRC32C sum = new CRC32C();
