@@ -15,12 +15,10 @@ import concord.core.spi.OperationEnd;
 import concord.core.spi.OperationKind;
 import concord.core.spi.OperationKind.Nature;
 import concord.core.spi.OperationObserver;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
@@ -36,14 +34,14 @@ final class AuditObserver implements Observer, OperationObserver {
     private final AuditQueue queue;
     private final AuditWriter writer;
     private final InstantSource clock;
-    private final FileChannel lock;
+    private final Closeable lock;
     private final LiveTrail trail;
 
     private AuditObserver(
             Settings settings,
             InstantSource clock,
             Path directory,
-            FileChannel lock,
+            Closeable lock,
             TailRepair.ResumePoint resume,
             Journal journal) {
         this.reads = settings.get(AuditProvider.READS);
@@ -81,7 +79,7 @@ final class AuditObserver implements Observer, OperationObserver {
         Path directory = AuditProvider.directory(settings);
         try {
             Files.createDirectories(directory);
-            FileChannel lock = lock(directory);
+            Closeable lock = TrailLock.acquire(directory);
             try {
                 TailRepair.ResumePoint resume = TailRepair.settle(directory);
                 warn(directory, resume);
@@ -107,26 +105,6 @@ final class AuditObserver implements Observer, OperationObserver {
                             + " or set audit.enabled to false",
                     e);
         }
-    }
-
-    private static FileChannel lock(Path directory) throws IOException {
-        FileChannel channel =
-                FileChannel.open(
-                        directory.resolve("audit.lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
-        try {
-            if (channel.tryLock() != null) {
-                return channel;
-            }
-        } catch (OverlappingFileLockException e) {
-            // another member in this process holds the lock
-        }
-        channel.close();
-        throw new ConcordException.OpenFailed(
-                "another member writes the audit trail in "
-                        + directory
-                        + ": stop it, or give each its own audit.dir");
     }
 
     private static void warn(Path directory, TailRepair.ResumePoint resume) {

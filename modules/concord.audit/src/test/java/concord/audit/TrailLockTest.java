@@ -1,0 +1,30 @@
+package concord.audit;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.ConcordException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class TrailLockTest {
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_refused_second_writer_leaves_the_trail_locked(@TempDir Path directory)
+            throws IOException {
+        try (var _ = TrailLock.acquire(directory)) {
+            assertThrows(ConcordException.OpenFailed.class, () -> TrailLock.acquire(directory));
+
+            Object inode = Files.getAttribute(directory.resolve("audit.lock"), "unix:ino");
+            String locks = Files.readString(Path.of("/proc/locks"));
+            assertTrue(locks.contains(":" + inode + " "), locks);
+        }
+        TrailLock.acquire(directory).close();
+    }
+}
