@@ -23,11 +23,13 @@ module concord.core {
     exports concord.core.auth;
     exports concord.core.face to
             concord.client,
-            concord.etcd;
+            concord.etcd,
+            concord.telemetry;
     exports concord.core.recipe;
     exports concord.core.request to
             concord.client,
-            concord.etcd;
+            concord.etcd,
+            concord.telemetry;
     exports concord.core.spi;
     exports concord.core.value to
             concord.etcd;

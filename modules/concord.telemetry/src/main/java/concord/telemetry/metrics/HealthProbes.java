@@ -1,8 +1,10 @@
 package concord.telemetry.metrics;
 
+import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.Store;
+import concord.core.face.AccessFace;
+import concord.core.request.ProtocolRequest;
 import java.net.URI;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,16 +15,16 @@ final class HealthProbes {
 
     static final Set<String> PATHS = Set.of("/health", "/livez", "/readyz");
 
-    private volatile @Nullable Store store;
+    private volatile @Nullable AccessFace member;
 
     /// Until this is called, every probe fails.
-    void serving(Store opened) {
-        store = opened;
+    void serving(Concord concord) {
+        member = (AccessFace) concord.access();
     }
 
     /// Whether a read succeeds: a local one for liveness, and otherwise one that needs a majority.
     boolean passes(URI probe) {
-        Store opened = store;
+        AccessFace opened = member;
         if (opened == null) {
             return false;
         }
@@ -30,7 +32,13 @@ final class HealthProbes {
                 probe.getPath().equals("/livez")
                         || String.valueOf(probe.getQuery()).contains("serializable=true");
         try {
-            var _ = opened.reading(local ? Consistency.EVENTUAL : Consistency.STRONG).get("health");
+            Consistency level = local ? Consistency.EVENTUAL : Consistency.STRONG;
+            // Unlike a get, this request is neither counted nor audited.
+            var _ =
+                    opened.handler()
+                            .handle(
+                                    new ProtocolRequest.GetRevision(),
+                                    opened.context().reading(level));
             return true;
         } catch (ConcordException e) {
             return false;

@@ -100,7 +100,7 @@ public final class MetricsProvider implements ObserverProvider {
         @Override
         public void serving(Concord concord) {
             metrics.serving(concord);
-            page.ifPresent(it -> it.probes().serving(concord.store()));
+            page.ifPresent(it -> it.probes().serving(concord));
         }
 
         @Override

@@ -57,10 +57,29 @@ class MetricsPageTest {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             assertProbes(503, page);
             try (Concord concord = Concord.inMemory(SILENT)) {
-                page.probes().serving(concord.store());
+                page.probes().serving(concord);
                 assertProbes(200, page);
             }
             assertProbes(503, page);
+        }
+    }
+
+    @Test
+    void probes_are_not_counted_as_operations() throws Exception {
+        try (Concord concord = Concord.inMemory(SILENT, List.of(metrics), Surroundings.REAL);
+                MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
+            page.probes().serving(concord);
+            assertProbes(200, page);
+            concord.store().get("k");
+
+            String body = send(HttpRequest.newBuilder(URI.create(page.address()))).body();
+            double operations =
+                    body.lines()
+                            .filter(line -> line.startsWith("concord_operations_total{"))
+                            .mapToDouble(line ->
+                                    Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                            .sum();
+            assertEquals(1, operations, body);
         }
     }
 
