@@ -66,9 +66,9 @@ class RootTokenIT {
     }
 
     @Test
-    void is_the_one_of_the_environment() throws Exception {
+    void is_the_one_of_the_environment_without_quotes_and_line_end() throws Exception {
         String chosen = "0123456789abcdef0123456789abcdef";
-        try (Server server = start(Map.of("CONCORD_ROOT_TOKEN", chosen))) {
+        try (Server server = start(Map.of("CONCORD_ROOT_TOKEN", '"' + chosen + "\"\r"))) {
             awaitAccepted(server, chosen);
             assertFalse(Files.exists(directory.resolve("data/root-token")));
         }
