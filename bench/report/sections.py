@@ -49,9 +49,10 @@ def put(run):
     loads = {"thread:1": "1 blocking thread", "vt:1000": "1000 blocking virtual threads",
              "async:10000": "asynchronous, 10 000 in flight"}
     targets = {"concord": "Concord", "jraft": f"SOFAJRaft {jar('jraft-core')}", "fsync": "append and fsync"}
-    keys, warmup, seconds = run.size(100_000), run.each_round(7), run.each_round(2)
-    out = run("run", "put", loads=",".join(loads), keys=keys, rounds=run.rounds, warmup=warmup, seconds=seconds)
-    return f"{comparison(out, loads, targets)}\n\n{count(keys)} keys. {timing(run, seconds, warmup)}"
+    keys, warmup, seconds = run.size(100_000), run.each_round(9), run.each_round(3)
+    out = run("run", "put", loads=",".join(loads), keys=keys, rounds=run.rounds, warmup=warmup, seconds=seconds,
+              heap="2g")
+    return f"{comparison(out, loads, targets)}\n\n{count(keys)} keys, 2 GiB of heap. {timing(run, seconds, warmup)}"
 
 
 def served(run, program, warmup, floor, *arguments):
