@@ -13,18 +13,22 @@ import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.Written;
 import concord.core.spi.Event;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +42,9 @@ class SoloModeTest {
     private final Set<Thread> appliers = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final AtomicLong keys = new AtomicLong();
+
+    /// Applying pauses until this is complete.
+    private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
     private Concord open() {
         Settings settings =
@@ -53,6 +60,7 @@ class SoloModeTest {
                 List.of(event -> {
                     if (event instanceof Event.Committed) {
                         appliers.add(Thread.currentThread());
+                        gate.join();
                     }
                 }));
     }
@@ -73,7 +81,7 @@ class SoloModeTest {
                     });
         }
         int before = acknowledged.size();
-        Await.until("writes", () -> acknowledged.size() > before + 100);
+        Await.until("writes", () -> acknowledged.size() > before + 100 + 2 * count);
     }
 
     private void assertNothingLost(Store store) {
@@ -125,8 +133,30 @@ class SoloModeTest {
     }
 
     @Test
+    void smallBatchesDoNotOvertakeLargeOnes() {
+        Value fillsABatch = Value.raw(new byte[256 << 10]);
+        List<CompletableFuture<Written>> writes = new ArrayList<>();
+        try (Concord concord = open()) {
+            gate = new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.MINUTES);
+            for (int i = 1; i <= 30_000; i++) {
+                writes.add(
+                        concord.store().async().put("key" + i, i % 5000 == 0 ? fillsABatch : ONE));
+            }
+            gate.complete(true);
+            for (int i = 1; i <= writes.size(); i++) {
+                assertEquals(i, writes.get(i - 1).join().revision());
+                acknowledged.put("key" + i, (long) i);
+            }
+        }
+        assertTrue(appliers.stream().map(Thread::getName).anyMatch("concord-apply"::equals));
+        try (Concord concord = open()) {
+            assertNothingLost(concord.store());
+        }
+    }
+
+    @Test
     void closingUnderLoadLosesNothingAndReleasesEveryCaller() {
-        for (int writers : List.of(1, 2, 50)) {
+        for (int writers : List.of(1, 2, 50, 2000)) {
             try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                     Concord concord = open()) {
                 startWriters(threads, writers, concord.store());
@@ -134,7 +164,7 @@ class SoloModeTest {
         }
         try (Concord concord = open()) {
             assertNothingLost(concord.store());
-            assertEquals(4, concord.status().term());
+            assertEquals(5, concord.status().term());
         }
     }
 

@@ -13,34 +13,35 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// Writes, syncs and applies the batches of a standalone member: on the thread `concord-log`, or on
-/// the thread of a lone blocking caller, which then never parks.
+/// the thread of a lone blocking caller, which then never parks. Large batches are applied on
+/// `concord-apply`.
 public final class SoloWriter implements GroupCommitter.DirectConnection, Closeable {
+
+    /// A smaller batch is applied in less time than another thread takes to wake.
+    private static final int HAND_OVER_PROPOSALS = 256;
 
     private final SoloLog log;
     private final LogMachine machine;
     private final LogClock clock;
     private final int commandFormat;
 
-    /// Batches that arrive after closing are dropped: the committer has already failed them.
-    private final ExecutorService thread =
-            new ThreadPoolExecutor(
-                    1,
-                    1,
-                    0,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    Thread.ofPlatform()
-                            .daemon()
-                            .inheritInheritableThreadLocals(false)
-                            .name("concord-log")
-                            .factory(),
-                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ExecutorService thread = singleThread("concord-log");
 
-    /// Held from the write to the end of the apply, so both happen in one order.
+    /// Applies large batches, while the log thread syncs the next one.
+    private final ExecutorService applier = singleThread("concord-apply");
+
+    /// The number of entries that the applier has not finished. No other thread applies meanwhile.
+    private final AtomicInteger handedOver = new AtomicInteger();
+
+    /// Held while the applier works on an entry, so that closing can wait for it.
+    private final ReentrantLock applying = new ReentrantLock();
+
+    /// Held from the write until the entry is applied or handed over, so both happen in one order.
     private final ReentrantLock lock = new ReentrantLock();
 
     private final CallerThreads callers = new CallerThreads();
@@ -51,6 +52,22 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         this.machine = machine;
         this.clock = clock;
         this.commandFormat = commandFormat;
+    }
+
+    /// Batches that arrive after closing are dropped: the committer has already failed them.
+    private static ExecutorService singleThread(String name) {
+        return new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform()
+                        .daemon()
+                        .inheritInheritableThreadLocals(false)
+                        .name(name)
+                        .factory(),
+                new ThreadPoolExecutor.DiscardPolicy());
     }
 
     public SoloLog log() {
@@ -68,7 +85,8 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
             return false;
         }
         try {
-            return log.isPrepared(proposal.length())
+            return handedOver.get() == 0
+                    && log.isPrepared(proposal.length())
                     && machine.mayApplyOnCaller(proposal)
                     && callers.mayWrite();
         } finally {
@@ -81,12 +99,30 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         lock.lock();
         try {
             if (!closed && !batch.isSettled()) {
-                machine.apply(append(batch));
+                LogEntryProto entry = append(batch);
+                if (handedOver.get() == 0 && batch.proposals().size() < HAND_OVER_PROPOSALS) {
+                    machine.apply(entry);
+                } else {
+                    handedOver.incrementAndGet();
+                    applier.execute(() -> applyHandedOver(entry));
+                }
             }
         } catch (IOException | RuntimeException | Error e) {
             machine.notifyLogFailed(e, null);
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void applyHandedOver(LogEntryProto entry) {
+        applying.lock();
+        try {
+            if (!closed) {
+                machine.apply(entry);
+                handedOver.decrementAndGet();
+            }
+        } finally {
+            applying.unlock();
         }
     }
 
@@ -105,10 +141,13 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
     public void close() throws IOException {
         closed = true;
         thread.shutdown();
+        applier.shutdown();
         lock.lock();
+        applying.lock();
         try {
             log.close();
         } finally {
+            applying.unlock();
             lock.unlock();
         }
     }
