@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -174,6 +175,20 @@ public final class Setting<T> {
                 parser,
                 size.check,
                 size.format);
+    }
+
+    /// A copy whose default is `auto`, which stands for this default after an adjustment.
+    Setting<T> automatic(UnaryOperator<T> adjustment) {
+        T value = adjustment.apply(defaultValue);
+        return new Setting<>(
+                name,
+                description,
+                "auto, " + allowed,
+                value,
+                "auto",
+                text -> text.equalsIgnoreCase("auto") ? value : parser.apply(text),
+                check,
+                format);
     }
 
     /// Defines a duration setting, such as `5s`, from `min` to `max`.

@@ -134,15 +134,18 @@ public final class Settings {
                     Duration.ofDays(365),
                     "How long past revisions stay readable and watchable, whatever their number.");
 
-    /// `history.max-bytes`: the memory limit of the history.
+    /// `history.max-bytes`: the memory limit of the history. Every snapshot writes all of it, so
+    /// its default does not grow with a large heap.
     public static final Setting<Long> HISTORY_MAX_BYTES =
             Setting.sizeOfHeap(
-                    "history.max-bytes",
-                    6,
-                    0,
-                    64L << 30,
-                    "The approximate memory limit of the history; it overrides retention by age and"
-                            + " by number.");
+                            "history.max-bytes",
+                            6,
+                            0,
+                            64L << 30,
+                            "The approximate memory limit of the history; it overrides retention by"
+                                    + " age and by number. The value auto is 6% of the heap, up to"
+                                    + " 64MiB.")
+                    .automatic(bytes -> Math.min(bytes, 64L << 20));
 
     /// `compression.min-bytes`: the size threshold for compressing values.
     public static final Setting<Long> COMPRESSION_MIN_BYTES =

@@ -189,4 +189,14 @@ class SettingTest {
                 refused.getMessage());
         assertTrue(setting.allowed().equals(allowed));
     }
+
+    @Test
+    void anAutomaticDefaultIsAdjustedButAGivenValueIsNot() {
+        Setting<Long> size =
+                Setting.sizeOfHeap("a.size", 6, 0, 1L << 40, "A size.")
+                        .automatic(bytes -> Math.min(bytes, 1024));
+        assertEquals(1024, size.defaultValue());
+        assertEquals(1024, size.parse(size.defaultText()));
+        assertEquals(Runtime.getRuntime().maxMemory() / 100 * 6, size.parse("6%"));
+    }
 }
