@@ -46,7 +46,7 @@
     </dependency>
     <dependency>
       <groupId>dev.concord</groupId>
-      <artifactId>concord-client</artifactId>
+      <artifactId>concord-client-all</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
