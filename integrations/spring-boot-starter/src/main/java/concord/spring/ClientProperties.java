@@ -2,21 +2,22 @@ package concord.spring;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// The `concord.client` properties, for using remote servers instead of an embedded member.
 ///
-/// @param endpoints the server addresses, such as `http://h1:4000,http://h2:4000`
+/// @param endpoints the server addresses, such as `http://h1:4000`, as a list or comma-separated
 /// @param token the token that authenticates the client
 /// @param authority the CA certificate of the servers, in PEM
 /// @param certificate the client certificate for mutual TLS, in PEM
 /// @param key its private key, in PEM
 /// @param timeout the timeout of an operation
-@ConfigurationProperties(ClientProperties.PREFIX)
+@ConfigurationProperties(prefix = ClientProperties.PREFIX, ignoreUnknownFields = false)
 public record ClientProperties(
-        @Nullable String endpoints,
+        @DefaultValue List<String> endpoints,
         @Nullable String token,
         @Nullable Path authority,
         @Nullable Path certificate,

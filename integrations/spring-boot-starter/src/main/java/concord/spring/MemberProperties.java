@@ -6,14 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /// Binds a member's settings from the application properties prefixed with `concord.`.
 final class MemberProperties {
@@ -22,7 +18,9 @@ final class MemberProperties {
 
     /// The properties under the prefix that are not member settings.
     private static final List<ConfigurationPropertyName> OTHERS =
-            Stream.of("client", "in-memory", "cache", "locks").map(MemberProperties::name).toList();
+            Stream.of("client", "in-memory", "cache.ttl", "locks.ttl")
+                    .map(MemberProperties::name)
+                    .toList();
 
     private MemberProperties() {}
 
@@ -50,17 +48,11 @@ final class MemberProperties {
     private static List<String> unknown(
             Environment environment, List<ConfigurationPropertyName> known) {
         ConfigurationPropertyName all = ConfigurationPropertyName.of(PREFIX);
-        return StreamSupport.stream(
-                        ConfigurationPropertySources.get(environment).spliterator(), false)
-                .filter(IterableConfigurationPropertySource.class::isInstance)
-                .map(IterableConfigurationPropertySource.class::cast)
-                .filter(source ->
-                        !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource))
-                .flatMap(IterableConfigurationPropertySource::stream)
+        return PropertyNames.withoutVariables(environment)
                 .filter(all::isAncestorOf)
                 .filter(name ->
                         Stream.concat(known.stream(), OTHERS.stream())
-                                .noneMatch(it -> it.equals(name) || it.isAncestorOf(name)))
+                                .noneMatch(it -> PropertyNames.isWithin(it, name)))
                 .map(name -> name.toString().substring(PREFIX.length() + 1))
                 .distinct()
                 .toList();

@@ -38,7 +38,7 @@ class MetadataTest {
         add(
                 all,
                 "concord.client.endpoints",
-                text,
+                "java.util.List<java.lang.String>",
                 "Servers to use instead of a member in the application.",
                 "");
         add(all, "concord.client.token", text, "The token that authenticates the client.", "");

@@ -23,6 +23,8 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -69,9 +71,10 @@ class StarterTest {
                         context.getBean(Store.class).get("greeting", String.class).orElseThrow()));
     }
 
-    @Test
-    void a_property_that_is_no_setting_stops_the_start() {
-        inMemory.withPropertyValues("concord.data.dri=x")
+    @ParameterizedTest
+    @ValueSource(strings = {"data.dri", "locks.tll", "cache.tll"})
+    void a_property_that_is_no_setting_stops_the_start(String name) {
+        inMemory.withPropertyValues("concord." + name + "=x")
                 .run(context -> {
                     Throwable cause = requireNonNull(context.getStartupFailure());
                     while (cause.getCause() != null) {
@@ -79,8 +82,7 @@ class StarterTest {
                     }
                     assertInstanceOf(ConcordException.InvalidRequest.class, cause);
                     assertTrue(
-                            cause.toString().contains("data.dri is not a setting"),
-                            cause::toString);
+                            cause.toString().contains(name + " is not a setting"), cause::toString);
                 });
     }
 
