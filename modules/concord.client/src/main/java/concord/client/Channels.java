@@ -62,12 +62,14 @@ final class Channels implements AutoCloseable {
     private static ManagedChannel channel(
             Endpoint endpoint, Optional<String> token, Optional<SslContext> tls, Traces traces) {
         var builder =
-                NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                        .maxInboundMessageSize(Integer.MAX_VALUE) // as large as values may be
-                        .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTimeout(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS)
-                        .disableServiceConfigLookUp()
-                        .disableRetry(); // Calls decides on retries
+                endpoint.hasUnderscore()
+                        ? UnderscoreResolver.channelTo(endpoint)
+                        : NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
+        builder.maxInboundMessageSize(Integer.MAX_VALUE) // as large as values may be
+                .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS)
+                .disableServiceConfigLookUp()
+                .disableRetry(); // Calls decides on retries
         builder.intercept(traces);
         token.map(Channels::withToken).ifPresent(builder::intercept);
         if (endpoint.secure()) {

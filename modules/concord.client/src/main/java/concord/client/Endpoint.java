@@ -37,19 +37,13 @@ record Endpoint(String host, int port, boolean secure) {
     private static Endpoint of(String text) {
         URI uri;
         try {
-            uri = new URI(text);
+            // URI finds no host in a name with '_', so it parses a stand-in of the same length.
+            uri = new URI(text.replace('_', 'x'));
         } catch (URISyntaxException e) {
             throw wrong(text);
         }
         String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
         String path = uri.getRawPath() == null ? "" : uri.getRawPath();
-        if (uri.getHost() == null && String.valueOf(uri.getAuthority()).contains("_")) {
-            throw new ConcordException.InvalidRequest(
-                    "endpoint is '"
-                            + text
-                            + "'; gRPC does not allow '_' in a host name: use another name, such as"
-                            + " a network alias, or the IP address");
-        }
         if (uri.getHost() == null
                 || !List.of("http", "https").contains(scheme)
                 || !List.of("", "/").contains(path)
@@ -57,8 +51,23 @@ record Endpoint(String host, int port, boolean secure) {
                 || uri.getRawUserInfo() != null) {
             throw wrong(text);
         }
+        int start = scheme.length() + "://".length();
+        String host = text.substring(start, start + uri.getHost().length());
         int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-        return new Endpoint(uri.getHost(), port, scheme.equals("https"));
+        Endpoint endpoint = new Endpoint(host, port, scheme.equals("https"));
+        if (endpoint.secure && endpoint.hasUnderscore()) {
+            throw new ConcordException.InvalidRequest(
+                    "endpoint is '"
+                            + text
+                            + "'; Java cannot verify a certificate for a host name with '_': use"
+                            + " another name, such as a network alias, or the IP address");
+        }
+        return endpoint;
+    }
+
+    /// Whether the host is a name with `_`, as Docker allows. A zone of an IPv6 address is no name.
+    boolean hasUnderscore() {
+        return host.contains("_") && !host.startsWith("[");
     }
 
     private static ConcordException wrong(String text) {
