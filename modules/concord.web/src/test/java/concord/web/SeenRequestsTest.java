@@ -119,6 +119,19 @@ class SeenRequestsTest {
     }
 
     @Test
+    void a_response_names_its_span_if_there_is_one() throws Exception {
+        try (Concord concord =
+                        Concord.inMemory(
+                                Settings.defaults(), List.of(observer), Surroundings.REAL);
+                TestServer server = TestServer.over(concord)) {
+            var request = server.to("/kv/absent").GET().header("traceparent", PARENT);
+            assertEquals(List.of(), server.send(request).headers().allValues("traceparent"));
+            givesSpans = true;
+            assertEquals(List.of(SPAN), server.send(request).headers().allValues("traceparent"));
+        }
+    }
+
+    @Test
     void what_is_not_there_has_no_route_and_methods_are_those_of_http() throws Exception {
         try (Concord concord =
                         Concord.inMemory(

@@ -184,6 +184,10 @@ public final class Routes {
         Answer answer = live.noted(answer(request, observed, matched, held));
         observed.status = answer.status();
         response.header(RequestId.HEADER, id);
+        TraceContext span = observed.observation.trace();
+        if (span.isPresent()) {
+            response.header(TraceHeaders.PARENT, span.traceparent());
+        }
         boolean unread = !request.content().consumed();
         if (isHttp2(request)) {
             answer = answer.asOneOfMany();

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// §3).
 public final class TraceHeaders {
 
-    private static final HeaderName PARENT = HeaderNames.create("traceparent");
+    static final HeaderName PARENT = HeaderNames.create("traceparent");
     private static final HeaderName STATE = HeaderNames.create("tracestate");
 
     private TraceHeaders() {}
