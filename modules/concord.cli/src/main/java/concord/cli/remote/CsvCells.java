@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /// Converts between entries and CSV cells. As with `put`, a value is JSON or else a string.
@@ -21,6 +22,7 @@ final class CsvCells {
             List.of("key", "value", "expires_at", "encoding", "key_encoding");
 
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r].*", Pattern.DOTALL);
+    private static final Pattern BOOLEAN = Pattern.compile("true|false", Pattern.CASE_INSENSITIVE);
     private static final String BASE64 = "base64";
 
     private CsvCells() {}
@@ -65,8 +67,11 @@ final class CsvCells {
         return json.toString();
     }
 
-    /// Parses a cell as a value.
+    /// Parses a cell as a value. Spreadsheets save `true` as `TRUE`, so its case does not matter.
     static Value value(String cell) {
+        if (BOOLEAN.matcher(cell).matches()) {
+            return Value.json(cell.toLowerCase(Locale.ROOT));
+        }
         return isShown(cell) ? Value.of(text(cell)) : ValueArgument.jsonOrText(cell);
     }
 

@@ -83,6 +83,13 @@ class CsvCellsTest {
         assertEquals(Value.json(json), CsvCells.value(cell));
     }
 
+    @Test
+    void a_boolean_survives_a_spreadsheet_and_a_string_stays_one() throws Exception {
+        assertEquals(Value.json("false"), read("key,value\na,FALSE").value());
+        assertEquals(Value.json("true"), read("key,value\na,True").value());
+        comesBack(Key.of("a"), Value.of("TRUE"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
