@@ -19,6 +19,9 @@ import java.util.OptionalLong;
 /// @param path its name in messages, such as `operations[3].ttl`
 public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
 
+    /// The longest value that a message repeats.
+    private static final int SHOWN_MAX_BYTES = 32;
+
     /// The value that the parser is at the beginning of; moves it to the end.
     ///
     /// @param within what the parser reads
@@ -82,7 +85,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return switch (first) {
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
-            default -> throw refused("must be true or false");
+            default -> throw mustBe("true or false");
         };
     }
 
@@ -94,7 +97,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         if (whole.isPresent()) {
             return whole.getAsLong();
         }
-        throw refused("must be a whole number");
+        throw mustBe("a whole number");
     }
 
     /// Python and others write `60.0` where they mean 60.
@@ -117,7 +120,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         if (seconds.isPresent() && Seconds.isTtl(seconds.getAsLong())) {
             return Duration.ofSeconds(seconds.getAsLong());
         }
-        throw refused("must be " + Seconds.TTL);
+        throw mustBe(Seconds.TTL);
     }
 
     /// The value as an object.
@@ -148,6 +151,16 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
                     }
                 });
         return items;
+    }
+
+    /// An error that says what is allowed, and shows this value if it is a short scalar.
+    ConcordException.InvalidRequest mustBe(String allowed) {
+        if (!first.isScalarValue() || bytes.remaining() > SHOWN_MAX_BYTES) {
+            return refused("must be " + allowed);
+        }
+        String given =
+                first == JsonToken.VALUE_STRING ? "the text '" + text() + "'" : value().toString();
+        return refused("must be " + allowed + ", not " + given);
     }
 
     /// An error that names this value.

@@ -101,6 +101,6 @@ public final class PutFields {
                 return compression;
             }
         }
-        throw name.refused("must be auto, always or never");
+        throw name.mustBe("auto, always or never");
     }
 }

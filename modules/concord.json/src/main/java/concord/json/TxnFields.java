@@ -83,7 +83,7 @@ public final class TxnFields {
                             new Condition.Where(
                                     new Predicate.Compare(
                                             fields.required("path").text(), op, value.value()));
-                    default -> throw target.refused("must be " + TARGETS);
+                    default -> throw target.mustBe(TARGETS);
                 };
         return new Txn.Compare(key(fields), condition);
     }
@@ -102,8 +102,7 @@ public final class TxnFields {
 
     private static Comparison comparison(JsonFields fields) {
         JsonSlice op = fields.required("op");
-        return Comparison.ofSign(op.text())
-                .orElseThrow(() -> op.refused("must be =, !=, <, <=, > or >="));
+        return Comparison.ofSign(op.text()).orElseThrow(() -> op.mustBe("=, !=, <, <=, > or >="));
     }
 
     private static Operation operation(JsonSlice item, int depth) {

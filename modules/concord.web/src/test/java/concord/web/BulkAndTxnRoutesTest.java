@@ -160,7 +160,7 @@ class BulkAndTxnRoutesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"compare\":[{\"key\":\"a\",\"target\":\"size\",\"op\":\"=\",\"value\":1}]}|compare[0].target must be exists",
+                "{\"compare\":[{\"key\":\"a\",\"target\":\"size\",\"op\":\"=\",\"value\":1}]}|compare[0].target must be exists, value, version, mod_revision, create_revision, lease or field, not the text 'size'",
                 "{\"compare\":[{\"key\":\"a\",\"target\":\"value\",\"op\":\"~\",\"value\":1}]}|compare[0].op must be",
                 "{\"compare\":[{\"key\":\"a\",\"target\":\"exists\",\"op\":\"<\",\"value\":true}]}|must be = or !=",
                 "{\"compare\":[{\"key\":\"a\",\"target\":\"value\",\"op\":\"=\"}]}|compare[0] has no field 'value'",
