@@ -50,6 +50,13 @@ public final class PrefixMap<T> {
         return store.put(Put.of(prefix + name, write.apply(object)).when(Condition.ABSENT)).done();
     }
 
+    /// Sets the TTL of a name, counted from now, without rewriting its object.
+    ///
+    /// @return false if the name was absent
+    public boolean touch(String name, Duration ttl) {
+        return store.touch(prefix + name, ttl).existed();
+    }
+
     /// Removes the object stored under a name.
     ///
     /// @return false if the name was absent

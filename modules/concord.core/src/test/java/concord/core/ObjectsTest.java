@@ -2,6 +2,7 @@ package concord.core;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -120,6 +121,16 @@ class ObjectsTest {
                         ConcordException.InvalidRequest.class,
                         () -> objects.get("all", FirstSeen.class));
         assertTrue(String.valueOf(misfit.getMessage()).contains("FirstSeen"), misfit::toString);
+    }
+
+    @Test
+    void aTouchGivesAnObjectOfAMapATtl() {
+        PrefixMap<Old> sessions = store.map("sessions/", Old.class);
+        sessions.put("a", new Old("ann"));
+
+        assertTrue(sessions.touch("a", Duration.ofHours(1)));
+        assertTrue(store.get("sessions/a").orElseThrow().expiresAt().isPresent());
+        assertFalse(sessions.touch("b", Duration.ofHours(1)));
     }
 
     private String text(String key) {

@@ -160,6 +160,14 @@ class RecipesTest {
     }
 
     @Test
+    void aCounterCountsOnFromTheValueItIsSetTo() {
+        Counter counter = new Counter(store, "visits");
+        counter.add(7);
+        counter.set(40);
+        assertEquals(42, counter.add(2));
+    }
+
+    @Test
     void aRateLimiterLetsSoManyThroughAndTellsTheOthersHowLongToWait() throws Exception {
         RateLimiter limiter = new RateLimiter(store, "logins", 20, Duration.ofHours(1));
         AtomicInteger allowed = new AtomicInteger();

@@ -24,6 +24,11 @@ public final class Counter {
         return store.get(key).map(Counter::number).orElse(0L);
     }
 
+    /// Replaces the value. A concurrent [#add] takes effect entirely before or after it.
+    public void set(long value) {
+        store.put(key, Value.of(value));
+    }
+
     /// Atomically adds to the counter.
     ///
     /// @return the updated value
