@@ -105,6 +105,14 @@ class InputFormsTest {
     }
 
     @Test
+    void a_dry_run_writes_nothing() {
+        concord.typing("{\"key\":\"a\",\"value\":1}\n".repeat(150));
+
+        assertEquals("150 would be imported", concord.run("import", "-", "--dry-run").ok());
+        assertEquals(Value.json("{}"), stored());
+    }
+
+    @Test
     void unknown_fields_are_named() {
         concord.typing("{\"key\":\"a\",\"value\":1,\"TTL\":5,\"expires\":9,\"version\":1}");
 

@@ -215,6 +215,13 @@ class RangeCommandsTest {
     }
 
     @Test
+    void a_star_is_explained_in_a_grant() {
+        String said = concord.run("role", "put", "users", "--grant", "read:u/*").warned();
+
+        assertTrue(said.contains("did you mean 'u/'?"), said);
+    }
+
+    @Test
     void every_key_is_deleted_only_where_that_is_said() {
         assertTrue(concord.run("query", "--delete").refused().contains("--all"));
         assertTrue(concord.run("query", "--prefix", "", "--delete").refused().contains("--all"));

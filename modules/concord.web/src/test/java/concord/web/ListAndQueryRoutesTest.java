@@ -206,6 +206,11 @@ class ListAndQueryRoutesTest {
                 server.put("/indexes/roles", "{\"path\":\"/role\"}"));
         Await.until("the index to be built", () -> explained(admins + "}").contains("\"roles\""));
         Expect.okBegins("{\"index\":\"roles\",", server.post("/query/explain", admins + "}"));
+        Expect.refused(
+                400,
+                "INVALID_REQUEST",
+                "every key",
+                server.post("/query/delete", "{\"prefix\":\"\"}"));
         Expect.ok("{\"deleted\":2}", server.post("/query/delete", admins + "}"));
         Expect.ok("{\"count\":1}", server.get("/kv?count_only=true"));
     }
