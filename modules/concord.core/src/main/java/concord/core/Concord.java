@@ -127,8 +127,8 @@ public final class Concord implements AutoCloseable {
                 .orElseThrow(() ->
                         new ConcordException.OpenFailed(
                                 "no durable engine is linked: add the module concord.raft, or use"
-                                        + " Concord.inMemory() for data that may go with the"
-                                        + " process"));
+                                        + " Concord.inMemory() for data that need not outlive the"
++ " process"));
     }
 
     /// Turns the data of one member into a new cluster of one, after the old cluster has
@@ -309,10 +309,11 @@ public final class Concord implements AutoCloseable {
                 }
             } catch (LinkageError e) {
                 throw new ConcordException.OpenFailed(
-                        "the server does not work with another version of a library that stands before"
-                                + " Concord's on the class path: "
+                        "the server cannot start, because an incompatible version of a library"
++ " precedes Concord's on the class path: "
                                 + e
-                                + ". Put Concord's first, or serve from a process of its own",
+                                + ". Put Concord's version first, or run the server in a separate"
++ " process",
                         e);
             }
         }

@@ -122,7 +122,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         /// @param oldest the oldest available revision
         public Compacted(long asked, long oldest) {
             this(
-                    "revision " + asked + " is compacted; the oldest still there is " + oldest,
+                    "revision " + asked + " is compacted; the oldest available is " + oldest,
                     oldest);
         }
 
@@ -270,8 +270,8 @@ public abstract sealed class ConcordException extends RuntimeException {
             return new Timeout(
                     "no answer within "
                             + waited.toMillis()
-                            + " ms; other writes are still under way, and nothing of this one was"
-                            + " written");
+                            + " ms; earlier writes are still pending, and nothing of this one was"
++ " written");
         }
 
         /// Creates the exception for a read that timed out.

@@ -10,7 +10,7 @@ public record DeleteRange(Range range, boolean returnsPrevious) implements Opera
     public DeleteRange {
         if (!range.hasOnlyBounds()) {
             throw new ConcordException.InvalidRequest(
-                    "range has more than bounds; a delete has no order, limit, cursor or revision");
+                    "the range of a delete must not have an order, limit, cursor or revision");
         }
     }
 

@@ -16,8 +16,9 @@ final class SoleCondition {
                         && !given.equals(next);
         if (isForgotten) {
             throw new ConcordException.InvalidRequest(
-                    "this write has a condition already, and a put or a delete can have one; for"
-                            + " several use Txn.when(key, condition).and(key, condition).then(write)");
+                    "this write already has a condition, and a put or a delete can have only one;"
++ " for several use"
++ " Txn.when(key, condition).and(key, condition).then(write)");
         }
         return next;
     }

@@ -36,7 +36,7 @@ public record Watch(
         pattern.ifPresent(KeyFilter::compile);
         if (!range.hasOnlyBounds()) {
             throw new ConcordException.InvalidRequest(
-                    "range has more than bounds; a watch has no order, limit, cursor or revision");
+                    "the range of a watch must not have an order, limit, cursor or revision");
         }
     }
 

@@ -196,12 +196,12 @@ class BulkAndTxnRoutesTest {
         Expect.refused(
                 413,
                 "BATCH_TOO_LARGE",
-                "ask for fewer keys",
+                "request fewer keys",
                 server.post("/kv/bulk/get", "{\"keys\":[\"a\",\"b\",\"c\",\"d\",\"e\"]}"));
         Expect.refused(
                 413,
                 "BATCH_TOO_LARGE",
-                "nothing was written: read less",
+                "nothing was written: read fewer",
                 server.post(
                         "/txn",
                         "{\"success\":[{\"put\":{\"key\":\"f\",\"value\":1}},"

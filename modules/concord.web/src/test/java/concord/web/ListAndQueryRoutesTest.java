@@ -126,9 +126,9 @@ class ListAndQueryRoutesTest {
         letters();
         store.compact(3);
         Expect.refused(
-                410, "COMPACTED", "the oldest still there is 3", server.get("/kv?revision=1"));
+                410, "COMPACTED", "the oldest available is 3", server.get("/kv?revision=1"));
         Expect.refused(
-                410, "COMPACTED", "the oldest still there is 3", server.get("/kv/a/1?revision=1"));
+                410, "COMPACTED", "the oldest available is 3", server.get("/kv/a/1?revision=1"));
     }
 
     @Test

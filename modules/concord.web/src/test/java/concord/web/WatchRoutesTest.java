@@ -206,7 +206,7 @@ class WatchRoutesTest {
         Expect.refused(
                 410,
                 "COMPACTED",
-                "the oldest still there is 4",
+                "the oldest available is 4",
                 server.get("/watch?from_revision=2"));
         Expect.refused(
                 400,

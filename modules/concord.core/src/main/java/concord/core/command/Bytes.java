@@ -103,7 +103,7 @@ final class Bytes {
         try {
             return Instant.ofEpochMilli(source.getLong());
         } catch (DateTimeException e) {
-            throw new ConcordException.Damaged("not a moment: " + e.getMessage());
+            throw new ConcordException.Damaged("invalid timestamp: " + e.getMessage());
         }
     }
 
@@ -184,7 +184,7 @@ final class Bytes {
         String json = readText(source);
         Predicate predicate = Predicate.parse(json);
         if (!predicate.toJson().equals(json)) {
-            throw new ConcordException.Damaged("a predicate in another form than is written");
+            throw new ConcordException.Damaged("a predicate is not in canonical form");
         }
         return predicate;
     }

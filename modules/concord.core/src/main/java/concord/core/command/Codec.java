@@ -159,7 +159,7 @@ public final class Codec {
         String json = Bytes.readText(source);
         Query query = Query.parse(json);
         if (!query.toJson().equals(json)) {
-            throw new ConcordException.Damaged("a query in another form than is written");
+            throw new ConcordException.Damaged("a query is not in canonical form");
         }
         return query;
     }
@@ -201,7 +201,7 @@ public final class Codec {
             throw new ConcordException.Damaged("cut short after byte " + start);
         } catch (ConcordException.InvalidKey | ConcordException.InvalidRequest e) {
             throw new ConcordException.Damaged(
-                    "what follows byte " + start + " cannot be: " + e.getMessage());
+                    "the data after byte " + start + " is invalid: " + e.getMessage());
         }
     }
 }

@@ -27,7 +27,7 @@ public final class PermissionBits {
             }
         }
         if (of(permissions) != bits) {
-            throw new ConcordException.Damaged("there are no permissions " + bits);
+            throw new ConcordException.Damaged("unknown permission bits " + bits);
         }
         return permissions;
     }

@@ -53,7 +53,7 @@ final class RestoreCodec {
     private static Value readPiece(ByteBuffer source) {
         Value piece = Bytes.readValue(source);
         if (piece.isJson() || piece.length() > RestoreCommand.PIECE_MAX_BYTES) {
-            throw new ConcordException.Damaged("a piece of a backup that cannot be");
+            throw new ConcordException.Damaged("invalid backup chunk");
         }
         return piece;
     }

@@ -53,7 +53,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     private static final long NO_LEASE = 0;
 
     private static final String LOOKUP =
-            "looking an index up (a query of a prefix uses the index too, and does not)";
+            "an index lookup (unlike a query on a prefix)";
 
     /// The permissions of each request. A request that is missing here does not compile.
     private void check(Request<?> request, Context context) {
@@ -84,7 +84,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
             }
             case KeyRequest.Explain(var query) -> caller.require(READ, KeyRequest.range(query));
             case KeyRequest.Follow(var watch) -> caller.require(READ, watch.range());
-            case KeyRequest.Compact _ -> caller.requireAdmin("forgetting history");
+            case KeyRequest.Compact _ -> caller.requireAdmin("compacting the history");
 
             // An index is over all keys, so looking one up needs to read all of them.
             case IndexRequest.Create _ -> caller.requireAdmin("creating an index");
@@ -119,7 +119,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
                     caller.requireValid();
             case MemberRequest.Add _, MemberRequest.Remove _, MemberRequest.Replace _ ->
                     caller.requireAdmin("changing the members");
-            case MemberRequest.Transfer _ -> caller.requireAdmin("choosing the leader");
+            case MemberRequest.Transfer _ -> caller.requireAdmin("transferring leadership");
             // Not a plain read: every member hashes its whole state, and divergent members stop.
             case MemberRequest.CompareStates _ ->
                     caller.requireAdmin("comparing the members' states");
@@ -319,6 +319,6 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         return caller.mayEverywhere(READ)
                 ? e
                 : new ConcordException.ConditionFailed(
-                        "a unique index has a value already that would be written");
+                        "the write would duplicate a value in a unique index");
     }
 }

@@ -53,10 +53,10 @@ final class AccessInterpreter {
             }
         }
         if (create.first() && table.hasAdmin()) {
-            return conflict("there is a token of an admin already");
+            return conflict("an admin token already exists");
         }
         if (table.token(create.hash().id()).isPresent()) {
-            return conflict("there is a token with this secret already");
+            return conflict("a token with this secret already exists");
         }
         if (table.tokens().size() >= TOKENS_MAX) {
             return conflict("there are " + TOKENS_MAX + " tokens, the most allowed: revoke some");
@@ -99,7 +99,7 @@ final class AccessInterpreter {
             return conflict(
                     "role '"
                             + name
-                            + "' is that of "
+                            + "' is used by "
                             + having.size()
                             + " tokens, such as "
                             + having.getFirst().id()

@@ -111,8 +111,8 @@ final class IdempotencyRecords implements SnapshotSection {
                                 + "' was executed at revision "
                                 + result.revision()
                                 + (result.succeeded()
-                                        ? ", its compares held"
-                                        : ", its compares did not hold")
+                                        ? ", its compares succeeded"
+                                        : ", its compares failed")
                                 + "; its results were too large to be kept: read the keys")
                 : reply;
     }

@@ -38,6 +38,7 @@ public final class ResponseBudget {
                 Reply.Reason.BATCH_TOO_LARGE,
                 "the results of a transaction may have "
                         + Txn.RESULTS_MAX_BYTES
-                        + " bytes, and these have more; nothing was written: read less in one");
+                        + " bytes, and these exceed that; nothing was written: read fewer keys"
++ " per transaction");
     }
 }

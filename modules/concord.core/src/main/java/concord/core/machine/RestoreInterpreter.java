@@ -50,13 +50,13 @@ final class RestoreInterpreter {
         } else if (!staging.is(id)) {
             return refused(
                     Reply.Reason.CONDITION_FAILED,
-                    "another restore is under way, "
+                    "another restore is in progress, at "
                             + staging.received()
                             + " of "
                             + staging.size()
-                            + " bytes. Where nobody carries it on, it is forgotten after "
+                            + " bytes. Try again when it has finished, or has been idle for "
                             + Staging.PATIENCE_MILLIS / 1_000
-                            + " s: try again then");
+                            + " s");
         }
         return done();
     }
@@ -73,15 +73,15 @@ final class RestoreInterpreter {
         if (offset != staging.received() || end > staging.size()) {
             return refused(
                     Reply.Reason.INVALID_REQUEST,
-                    "a piece from "
+                    "unexpected backup chunk from byte "
                             + offset
                             + " to "
                             + end
-                            + " of a backup of which "
+                            + "; "
                             + staging.received()
                             + " of "
                             + staging.size()
-                            + " bytes are there");
+                            + " bytes have been received");
         }
         staging.add(piece, state.progress.time());
         return done();
@@ -98,7 +98,7 @@ final class RestoreInterpreter {
                     staging.received()
                             + " of "
                             + staging.size()
-                            + " bytes of the backup are there; nothing was changed");
+                            + " bytes of the backup have been received; nothing was changed");
         }
         try {
             State fresh = state.restored(reader -> BackupFormat.read(staging.take(), reader));
@@ -116,9 +116,9 @@ final class RestoreInterpreter {
     private static Reply gone() {
         return refused(
                 Reply.Reason.NOT_FOUND,
-                "this restore is not under way: it was given up, or nobody carried it on for "
+                "this restore is no longer in progress: it was aborted, or was idle for "
                         + Staging.PATIENCE_MILLIS / 1_000
-                        + " s. Nothing was changed; begin again");
+                        + " s. Nothing was changed; start it again");
     }
 
     private static Reply refused(Reply.Reason reason, String message) {

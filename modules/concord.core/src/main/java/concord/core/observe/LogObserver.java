@@ -103,7 +103,7 @@ public final class LogObserver implements Observer {
                             INFO,
                             "The cluster has its root token, {0}.",
                             file.map(path -> "which is in " + path)
-                                    .orElse("which is the one of CONCORD_ROOT_TOKEN"));
+                                    .orElse("which was taken from CONCORD_ROOT_TOKEN"));
             case Event.BackupMade(
                             var node,
                             var name,
@@ -146,7 +146,7 @@ public final class LogObserver implements Observer {
                             INFO,
                             "The whole store was replaced by backup {0} of revision {1,number,#}:"
                                     + " {2,number,#} keys, now at revision {3,number,#}, in"
-                                    + " {4,number,#} ms. (Asked of member {5}.)",
+                                    + " {4,number,#} ms. (Requested on member {5}.)",
                             name,
                             backupRevision,
                             keys,
@@ -162,7 +162,8 @@ public final class LogObserver implements Observer {
             case Event.RootTokenFailed(_, var cause) ->
                     log.log(
                             ERROR,
-                            "The root token could not be made, so no client is let in (auth.enabled)."
+                            "The root token could not be created, so no client can authenticate"
++ " (auth.enabled)."
                                     + " Set CONCORD_ROOT_TOKEN, or make data.dir writable, and start"
                                     + " again.",
                             cause);

@@ -114,7 +114,7 @@ public record Limits(long own, LongSupplier common, int batchMax) {
         return new ConcordException.BatchTooLarge(
                 "the entries of these keys have more than the "
                         + Txn.RESULTS_MAX_BYTES
-                        + " bytes that one answer may have: ask for fewer keys at a time");
+                        + " bytes allowed in one response: request fewer keys at a time");
     }
 
     private void check(Condition condition) {

@@ -240,7 +240,7 @@ public final class LocalHandler implements Handler {
         return switch (reply) {
             case Reply.Counted(long count, long revision) -> new Changed(count, revision);
             case Reply.Done(long revision) -> new Changed(1, revision);
-            default -> throw new IllegalStateException("a change was answered " + reply);
+            default -> throw new IllegalStateException("unexpected reply to a change: " + reply);
         };
     }
 }

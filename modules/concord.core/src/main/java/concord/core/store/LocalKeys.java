@@ -104,7 +104,7 @@ final class LocalKeys {
         return switch (reply) {
             case Reply.ToWrite(var effect) -> effect;
             case Reply.ToTransact(var result) -> result;
-            default -> throw new IllegalStateException("a write was answered " + reply);
+            default -> throw new IllegalStateException("unexpected reply to a write: " + reply);
         };
     }
 
@@ -177,12 +177,12 @@ final class LocalKeys {
                 || query.after().isPresent()
                 || query.revision().isPresent()) {
             throw new ConcordException.InvalidRequest(
-                    "a delete of what a query finds removes all of it as it is now: give no"
-                            + " offset, limit, cursor or revision");
+                    "a delete by query removes all current matches: it must not have an offset,"
++ " limit, cursor or revision");
         }
         if (query.isWholeByMistake()) {
             throw new ConcordException.InvalidRequest(
-                    "a text to look for is empty, which would delete every key. If that is meant,"
+                    "a search text is empty, which would delete every key. If that is meant,"
                             + " leave it out");
         }
         return calls.write(

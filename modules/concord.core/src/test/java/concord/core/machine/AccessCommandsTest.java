@@ -114,7 +114,7 @@ class AccessCommandsTest {
     void theFirstOneIsMadeOnlyWhileThereIsNoAdmin() {
         driver.ride(create("viewer", "viewer"));
         assertInstanceOf(Reply.Tokened.class, driver.ride(first("one")));
-        refused(Reply.Reason.CONDITION_FAILED, "an admin already", first("two"));
+        refused(Reply.Reason.CONDITION_FAILED, "admin token already", first("two"));
 
         driver.ride(new AccessCommand.RevokeToken(TokenHash.of("one").id()));
         assertFalse(table().hasAdmin());
