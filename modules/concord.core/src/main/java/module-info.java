@@ -42,4 +42,10 @@ module concord.core {
     uses concord.core.spi.EngineProvider;
     uses concord.core.spi.EndpointProvider;
     uses concord.core.spi.ObserverProvider;
+
+    // Internal: keeps Settings independent of the three services above.
+    uses concord.core.member.SettingsSource;
+
+    provides concord.core.member.SettingsSource with
+            concord.core.member.ProviderSettings;
 }

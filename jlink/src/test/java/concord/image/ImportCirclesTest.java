@@ -1,6 +1,6 @@
 package concord.image;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,12 +8,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Keeps files from importing each other in circles: what is in one can only be read as a whole.
+/// Pins the members of every import circle, because a circle can only be understood as a whole. A
+/// new or a larger one fails the test. References within a package need no import and are not seen.
 class ImportCirclesTest {
 
     private static final Path MODULES =
@@ -30,37 +30,95 @@ class ImportCirclesTest {
     private static final Pattern IMPORT =
             Pattern.compile("^import (?:static )?([\\w.]+);", Pattern.MULTILINE);
 
-    /// The imports that close a circle and stay.
-    private static final Map<String, Set<String>> CLOSING =
-            Map.of(
-                    // An observer and a server are handed the member, and the settings list those
-                    // of
-                    // the modules that are linked: applications are compiled against these methods.
-                    "concord.core.spi.Observer", Set.of("concord.core.Concord"),
-                    "concord.core.observe.Observers", Set.of("concord.core.Concord"),
-                    "concord.core.spi.EndpointProvider", Set.of("concord.core.Concord"),
-                    "concord.core.Settings",
-                            Set.of(
-                                    "concord.core.spi.EndpointProvider",
-                                    "concord.core.spi.EngineProvider",
-                                    "concord.core.spi.ObserverProvider"),
-                    // A public type and its one hidden form.
-                    "concord.core.Key", Set.of("concord.core.value.StoredKey"),
-                    "concord.core.Value", Set.of("concord.core.value.StoredValue"),
-                    "concord.core.Predicate", Set.of("concord.core.query.PredicateJson"),
-                    "concord.core.Query",
-                            Set.of("concord.core.query.KeyFilter", "concord.core.query.QueryJson"),
-                    // No message of an error has a token's secret in it.
-                    "concord.core.ConcordException", Set.of("concord.core.auth.Secrets"));
-
     @Test
-    void no_new_one_is_closed() throws IOException {
-        Map<String, Set<String>> imports = imports();
-        CLOSING.forEach((file, closing) ->
-                assertTrue(
-                        requireNonNull(imports.get(file), file).removeAll(closing),
-                        () -> file + " is no longer in a circle"));
-        assertEquals(List.of(), circle(imports), "these files import each other, in this order");
+    void between_files() throws IOException {
+        assertEquals(
+                Set.of(
+                        // Released methods hand a Concord to observers and servers, and take
+                        // observers to open one.
+                        names(
+                                "core.Concord core.member.LocalMember core.observe.LogObserver",
+                                "core.observe.Observers core.spi.EndpointProvider core.spi.Observer"),
+                        // A public type and its hidden forms.
+                        names("core.Key core.value.StoredKey"),
+                        names("core.Value core.value.StoredValue"),
+                        names("core.Predicate core.query.PredicateJson"),
+                        names("core.Query core.query.KeyFilter core.query.QueryJson")),
+                circles(imports()));
+    }
+
+    /// The root packages of `core` and `cli` hold both the entry point, which uses the subpackages,
+    /// and the types that those use.
+    @Test
+    void between_packages() throws IOException {
+        assertEquals(
+                Set.of(
+                        names(
+                                "core core.audit core.auth core.backup core.command core.engine.memory",
+                                "core.face core.guard core.machine core.member core.observe core.query",
+                                "core.request core.snapshot core.spi core.store core.value core.watch"),
+                        names(
+                                "cli cli.audit cli.cert cli.cluster cli.completion cli.doctor cli.etcd",
+                                "cli.remote cli.server")),
+                circles(packageImports()));
+    }
+
+    /// Finds the new circles that those through a root package would hide.
+    @Test
+    void between_packages_below_the_roots() throws IOException {
+        Map<String, Set<String>> imports = packageImports();
+        imports.keySet().removeAll(names("core cli"));
+        assertEquals(Set.of(names("core.audit core.auth core.spi core.value")), circles(imports));
+    }
+
+    private static Set<String> names(String... lines) {
+        return Stream.of(String.join(" ", lines).split(" ", -1))
+                .map(name -> "concord." + name)
+                .collect(toCollection(TreeSet::new));
+    }
+
+    /// The strongly connected components: each is a largest set of names that all reach each other.
+    private static Set<Set<String>> circles(Map<String, Set<String>> imports) {
+        Map<String, Set<String>> reached = new TreeMap<>();
+        imports.keySet().forEach(name -> reached.put(name, reachable(name, imports)));
+        Set<Set<String>> circles = new HashSet<>();
+        reached.forEach((name, others) -> {
+            Set<String> circle = new TreeSet<>(others);
+            circle.removeIf(other -> !reached.getOrDefault(other, Set.of()).contains(name));
+            if (!circle.isEmpty()) {
+                circles.add(circle);
+            }
+        });
+        return circles;
+    }
+
+    private static Set<String> reachable(String start, Map<String, Set<String>> imports) {
+        Set<String> reached = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(start));
+        while (!open.isEmpty()) {
+            for (String next : imports.getOrDefault(open.pop(), Set.of())) {
+                if (reached.add(next)) {
+                    open.push(next);
+                }
+            }
+        }
+        return reached;
+    }
+
+    private static Map<String, Set<String>> packageImports() throws IOException {
+        Map<String, Set<String>> packages = new TreeMap<>();
+        imports()
+                .forEach((file, imported) -> {
+                    Set<String> others =
+                            packages.computeIfAbsent(packageOf(file), _ -> new TreeSet<>());
+                    imported.forEach(other -> others.add(packageOf(other)));
+                    others.remove(packageOf(file));
+                });
+        return packages;
+    }
+
+    private static String packageOf(String className) {
+        return className.substring(0, Math.max(0, className.lastIndexOf('.')));
     }
 
     /// The files of Concord that each of them imports, by their names as classes.
@@ -102,38 +160,5 @@ class ImportCirclesTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// The first circle, or nothing.
-    private static List<String> circle(Map<String, Set<String>> imports) {
-        Set<String> seen = new HashSet<>();
-        for (String file : imports.keySet()) {
-            List<String> circle = circle(file, imports, new LinkedHashSet<>(), seen);
-            if (!circle.isEmpty()) {
-                return circle;
-            }
-        }
-        return List.of();
-    }
-
-    private static List<String> circle(
-            String file,
-            Map<String, Set<String>> imports,
-            SequencedSet<String> path,
-            Set<String> seen) {
-        if (!path.add(file)) {
-            List<String> all = new ArrayList<>(path);
-            return all.subList(all.indexOf(file), all.size());
-        }
-        if (seen.add(file)) {
-            for (String imported : requireNonNull(imports.get(file), file)) {
-                List<String> circle = circle(imported, imports, path, seen);
-                if (!circle.isEmpty()) {
-                    return circle;
-                }
-            }
-        }
-        path.remove(file);
-        return List.of();
     }
 }

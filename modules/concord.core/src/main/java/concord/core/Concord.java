@@ -128,7 +128,7 @@ public final class Concord implements AutoCloseable {
                         new ConcordException.OpenFailed(
                                 "no durable engine is linked: add the module concord.raft, or use"
                                         + " Concord.inMemory() for data that need not outlive the"
-+ " process"));
+                                        + " process"));
     }
 
     /// Turns the data of one member into a new cluster of one, after the old cluster has
@@ -181,7 +181,7 @@ public final class Concord implements AutoCloseable {
                 surroundings,
                 Optional.empty(),
                 (all, machine, observer) ->
-                        new MemoryEngine(all, machine, observer, surroundings.wallClock()));
+                        new MemoryEngine(all, machine, observer::on, surroundings.wallClock()));
     }
 
     /// The version of Concord, such as `0.1.0`.
@@ -310,10 +310,10 @@ public final class Concord implements AutoCloseable {
             } catch (LinkageError e) {
                 throw new ConcordException.OpenFailed(
                         "the server cannot start, because an incompatible version of a library"
-+ " precedes Concord's on the class path: "
+                                + " precedes Concord's on the class path: "
                                 + e
                                 + ". Put Concord's version first, or run the server in a separate"
-+ " process",
+                                + " process",
                         e);
             }
         }

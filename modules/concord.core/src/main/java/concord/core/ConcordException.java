@@ -1,6 +1,6 @@
 package concord.core;
 
-import concord.core.auth.Secrets;
+import concord.core.value.Redaction;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public abstract sealed class ConcordException extends RuntimeException {
     private final ErrorCode code;
 
     private ConcordException(ErrorCode code, String message, @Nullable Throwable cause) {
-        super(Secrets.hidden(message), cause);
+        super(Redaction.apply(message), cause);
         this.code = code;
     }
 
@@ -121,9 +121,7 @@ public abstract sealed class ConcordException extends RuntimeException {
         /// @param asked the requested revision
         /// @param oldest the oldest available revision
         public Compacted(long asked, long oldest) {
-            this(
-                    "revision " + asked + " is compacted; the oldest available is " + oldest,
-                    oldest);
+            this("revision " + asked + " is compacted; the oldest available is " + oldest, oldest);
         }
 
         /// Creates the exception for a revision that is ahead of the store, which means that the
@@ -271,7 +269,7 @@ public abstract sealed class ConcordException extends RuntimeException {
                     "no answer within "
                             + waited.toMillis()
                             + " ms; earlier writes are still pending, and nothing of this one was"
-+ " written");
+                            + " written");
         }
 
         /// Creates the exception for a read that timed out.

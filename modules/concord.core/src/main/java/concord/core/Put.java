@@ -26,7 +26,7 @@ public record Put(
         if (value == null) {
             throw new ConcordException.InvalidRequest(
                     "the value is null: to remove a key, delete it; to store a JSON"
-+ " null, put"
+                            + " null, put"
                             + " Value.json(\"null\")");
         }
     }

@@ -1,18 +1,15 @@
 package concord.core;
 
-import concord.core.spi.EndpointProvider;
-import concord.core.spi.EngineProvider;
-import concord.core.spi.ObserverProvider;
+import concord.core.member.SettingsSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The immutable, validated configuration of a member. Unset settings have their defaults.
@@ -245,19 +242,11 @@ public final class Settings {
 
     /// Returns the settings of all linked modules, sorted by name.
     public static List<Setting<?>> known() {
-        return Stream.of(
-                        CORE.stream(),
-                        linked(EngineProvider.class).flatMap(p -> p.settings().stream()),
-                        linked(EndpointProvider.class).flatMap(p -> p.settings().stream()),
-                        linked(ObserverProvider.class).flatMap(p -> p.settings().stream()))
-                .flatMap(settings -> settings)
-                .sorted((a, b) -> a.name().compareTo(b.name()))
-                .toList();
-    }
-
-    private static <P> Stream<P> linked(Class<P> provider) {
-        // ServiceLoader checks `uses` against the calling module.
-        return ServiceLoader.load(provider).stream().map(Supplier::get);
+        List<Setting<?>> all = new ArrayList<>(CORE);
+        ServiceLoader.load(SettingsSource.class, Settings.class.getClassLoader())
+                .forEach(source -> all.addAll(source.settings()));
+        all.sort(Comparator.comparing(Setting::name));
+        return List.copyOf(all);
     }
 
     /// Returns the default settings.

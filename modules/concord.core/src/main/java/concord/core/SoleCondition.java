@@ -17,8 +17,8 @@ final class SoleCondition {
         if (isForgotten) {
             throw new ConcordException.InvalidRequest(
                     "this write already has a condition, and a put or a delete can have only one;"
-+ " for several use"
-+ " Txn.when(key, condition).and(key, condition).then(write)");
+                            + " for several use"
+                            + " Txn.when(key, condition).and(key, condition).then(write)");
         }
         return next;
     }

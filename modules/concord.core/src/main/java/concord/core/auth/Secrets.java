@@ -1,19 +1,13 @@
 package concord.core.auth;
 
 import concord.core.Key;
+import concord.core.value.Redaction;
 import concord.core.value.TokenHash;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 
 /// Handles token secrets that are passed by mistake as an id, in a key or in a name. A secret given
 /// as an id resolves to its token, and secrets are redacted from all output.
 public final class Secrets {
-
-    /// The prefix of every generated secret.
-    private static final String MARK = "ccd_";
-
-    /// Matches a secret, even a truncated one.
-    private static final Pattern SECRET = Pattern.compile(MARK + "[A-Za-z0-9_-]{8,}");
 
     /// The minimum length of an operator-supplied secret. All ids are shorter.
     private static final int CHOSEN_MIN = 32;
@@ -22,7 +16,7 @@ public final class Secrets {
 
     /// Returns the id of a token, given its id or its secret.
     public static String id(String idOrSecret) {
-        return idOrSecret.startsWith(MARK) || idOrSecret.length() >= CHOSEN_MIN
+        return idOrSecret.startsWith(Redaction.SECRET_PREFIX) || idOrSecret.length() >= CHOSEN_MIN
                 ? TokenHash.of(idOrSecret).id()
                 : idOrSecret;
     }
@@ -30,7 +24,7 @@ public final class Secrets {
     /// Replaces each secret with `ccd_...`, so that the text is safe for logs, traces, audit trails
     /// and messages.
     public static String hidden(String text) {
-        return text.contains(MARK) ? SECRET.matcher(text).replaceAll(MARK + "...") : text;
+        return Redaction.apply(text);
     }
 
     /// Redacts the secrets in a key, which may be binary.

@@ -5,13 +5,13 @@ import concord.core.Role;
 import concord.core.Settings;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
-import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Runs scheduled backups on the leader: creates one when the newest is older than the interval,
@@ -27,7 +27,7 @@ public final class BackupSchedule implements AutoCloseable {
     private final LocalBackups backups;
     private final Engine engine;
     private final Settings settings;
-    private final Observer observer;
+    private final Consumer<Event> events;
     private final InstantSource clock;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final @Nullable Thread thread;
@@ -37,12 +37,12 @@ public final class BackupSchedule implements AutoCloseable {
             LocalBackups backups,
             Engine engine,
             Settings settings,
-            Observer observer,
+            Consumer<Event> events,
             Surroundings surroundings) {
         this.backups = backups;
         this.engine = engine;
         this.settings = settings;
-        this.observer = observer;
+        this.events = events;
         this.clock = surroundings.wallClock();
         Duration interval = settings.get(Settings.BACKUP_INTERVAL);
         this.thread =
@@ -70,7 +70,7 @@ public final class BackupSchedule implements AutoCloseable {
                 }
             } catch (RuntimeException e) { // a bug must not silently end the schedule
                 if (closed.getCount() > 0) {
-                    observer.on(new Event.BackupFailed(settings.get(Settings.NODE_ID), e));
+                    events.accept(new Event.BackupFailed(settings.get(Settings.NODE_ID), e));
                 }
                 sleep = PAUSE_MILLIS;
             }

@@ -12,11 +12,9 @@ import concord.core.command.Reply;
 import concord.core.machine.BackupFormat;
 import concord.core.machine.BackupImage;
 import concord.core.machine.StoreMachine;
-import concord.core.member.Release;
 import concord.core.request.Context;
 import concord.core.spi.Event;
 import concord.core.spi.MemoryBounds;
-import concord.core.spi.Observer;
 import concord.core.store.Calls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +26,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// The backups of the local member.
 public final class LocalBackups implements Backups {
@@ -38,7 +37,8 @@ public final class LocalBackups implements Backups {
     private final Context context;
     private final StoreMachine machine;
     private final Settings settings;
-    private final Observer observer;
+    private final String release;
+    private final Consumer<Event> events;
     private final InstantSource clock;
     private final BackupDirectory directory;
 
@@ -48,13 +48,15 @@ public final class LocalBackups implements Backups {
             Context context,
             StoreMachine machine,
             Settings settings,
-            Observer observer,
+            String release,
+            Consumer<Event> events,
             InstantSource clock) {
         this.calls = calls;
         this.context = context;
         this.machine = machine;
         this.settings = settings;
-        this.observer = observer;
+        this.release = release;
+        this.events = events;
         this.clock = clock;
         this.directory = new BackupDirectory(settings.backupDirectory());
     }
@@ -112,7 +114,7 @@ public final class LocalBackups implements Backups {
     private Backup made(boolean kept, Making making) {
         long start = System.nanoTime();
         Backup backup = making.make();
-        observer.on(
+        events.accept(
                 new Event.BackupMade(
                         settings.get(Settings.NODE_ID),
                         backup.name(),
@@ -145,7 +147,7 @@ public final class LocalBackups implements Backups {
                 now,
                 settings.get(Settings.CLUSTER_NAME),
                 settings.get(Settings.NODE_ID),
-                Release.version(),
+                release,
                 image.revision(),
                 Instant.ofEpochMilli(image.timeMillis()),
                 image.keys());
@@ -216,7 +218,7 @@ public final class LocalBackups implements Backups {
         try (InputStream in = Files.newInputStream(file)) {
             done = new Restoration(calls, backup.bytes()).run(in);
         }
-        observer.on(
+        events.accept(
                 new Event.BackupRestored(
                         settings.get(Settings.NODE_ID),
                         backup.name(),
@@ -256,7 +258,7 @@ public final class LocalBackups implements Backups {
                 directory.cleanup(
                         settings.get(Settings.CLUSTER_NAME), keepCount, keepAge, clock.instant());
         if (!deleted.isEmpty()) {
-            observer.on(
+            events.accept(
                     new Event.BackupsDeleted(
                             settings.get(Settings.NODE_ID),
                             deleted.stream().map(Backup::name).toList()));

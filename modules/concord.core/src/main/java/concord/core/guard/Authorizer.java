@@ -52,8 +52,7 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
 
     private static final long NO_LEASE = 0;
 
-    private static final String LOOKUP =
-            "an index lookup (unlike a query on a prefix)";
+    private static final String LOOKUP = "an index lookup (unlike a query on a prefix)";
 
     /// The permissions of each request. A request that is missing here does not compile.
     private void check(Request<?> request, Context context) {

@@ -5,12 +5,12 @@ import concord.core.Consistency;
 import concord.core.auth.Token;
 import concord.core.request.Context;
 import concord.core.spi.Event;
-import concord.core.spi.Observer;
 import concord.core.spi.Principal;
 import concord.core.store.Calls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Authenticates callers and reports failures.
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// @param gate validates tokens
 /// @param limit throttles unauthenticated callers
 /// @param rate throttles authenticated callers
-/// @param observer receives authentication failures
+/// @param events receives authentication failures
 public record Logins(
         String node,
         Calls calls,
@@ -29,7 +29,7 @@ public record Logins(
         Gate gate,
         LoginLimit limit,
         TokenRate rate,
-        Observer observer) {
+        Consumer<Event> events) {
 
     /// Resolves a secret to a caller.
     ///
@@ -65,7 +65,7 @@ public record Logins(
             return caller.get();
         }
         if (!limit.take(remote)) {
-            observer.on(new Event.LoginRefused(node, host(remote), true));
+            events.accept(new Event.LoginRefused(node, host(remote), true));
             throw new ConcordException.Overloaded(
                     "too many calls from "
                             + host(remote)
@@ -74,7 +74,7 @@ public record Logins(
         try {
             return valid(caller.orElseThrow(Logins::missing));
         } catch (ConcordException.Unauthorized e) {
-            observer.on(new Event.LoginRefused(node, host(remote), false));
+            events.accept(new Event.LoginRefused(node, host(remote), false));
             throw e;
         }
     }

@@ -8,12 +8,12 @@ import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
-import concord.core.spi.Observer;
 import concord.core.store.LocalTokens;
 import concord.core.value.TokenHash;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Creates the root token if the cluster has no admin token. Each member tries while it is leader,
@@ -30,7 +30,7 @@ public final class RootToken implements AutoCloseable {
     private final Context context;
     private final Optional<String> given;
     private final Optional<RootTokenFile> file;
-    private final Observer observer;
+    private final Consumer<Event> events;
     private final Thread thread;
 
     /// Starts trying in the background.
@@ -42,7 +42,7 @@ public final class RootToken implements AutoCloseable {
     /// @param context the timeout for that
     /// @param given the validated secret that the operator supplied, if any
     /// @param file receives a generated secret; with neither, no token is created
-    /// @param observer receives the outcome
+    /// @param events receives the outcome
     public RootToken(
             String node,
             StoreMachine machine,
@@ -51,7 +51,7 @@ public final class RootToken implements AutoCloseable {
             Context context,
             Optional<String> given,
             Optional<RootTokenFile> file,
-            Observer observer) {
+            Consumer<Event> events) {
         this.node = node;
         this.machine = machine;
         this.engine = engine;
@@ -59,7 +59,7 @@ public final class RootToken implements AutoCloseable {
         this.context = context;
         this.given = given;
         this.file = file;
-        this.observer = observer;
+        this.events = events;
         this.thread = Thread.ofVirtual().name("concord-root-token").start(this::run);
     }
 
@@ -96,12 +96,12 @@ public final class RootToken implements AutoCloseable {
             }
             file.ifPresent(it -> it.settle(this::counts));
             if (given.isPresent() && !counts(given.get())) {
-                observer.on(new Event.RootTokenIgnored(node));
+                events.accept(new Event.RootTokenIgnored(node));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // interrupted by close()
         } catch (RuntimeException e) {
-            observer.on(new Event.RootTokenFailed(node, e));
+            events.accept(new Event.RootTokenFailed(node, e));
         }
     }
 
@@ -143,7 +143,7 @@ public final class RootToken implements AutoCloseable {
         if (given.isEmpty()) {
             file.ifPresent(it -> it.settle(this::counts));
         }
-        observer.on(
+        events.accept(
                 new Event.RootTokenMade(
                         node,
                         given.isPresent() ? Optional.empty() : file.map(RootTokenFile::path)));

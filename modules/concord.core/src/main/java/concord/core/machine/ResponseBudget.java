@@ -39,6 +39,6 @@ public final class ResponseBudget {
                 "the results of a transaction may have "
                         + Txn.RESULTS_MAX_BYTES
                         + " bytes, and these exceed that; nothing was written: read fewer keys"
-+ " per transaction");
+                        + " per transaction");
     }
 }

@@ -99,8 +99,14 @@ public final class LocalMember implements AutoCloseable {
         Calls calls = new Calls(engine, settings);
         LocalBackups backups =
                 new LocalBackups(
-                        calls, context, machine, settings, observers, surroundings.wallClock());
-        this.schedule = new BackupSchedule(backups, engine, settings, observers, surroundings);
+                        calls,
+                        context,
+                        machine,
+                        settings,
+                        Release.version(),
+                        observers::on,
+                        surroundings.wallClock());
+        this.schedule = new BackupSchedule(backups, engine, settings, observers::on, surroundings);
         this.local =
                 new LocalHandler(
                         machine,
@@ -121,7 +127,7 @@ public final class LocalMember implements AutoCloseable {
                         new Gate(machine, local::now),
                         new LoginLimit(surroundings::nanoTime),
                         new TokenRate(settings.get(Settings.TOKEN_RATE), surroundings::nanoTime),
-                        observers);
+                        observers::on);
         this.rootToken =
                 auth
                         ? Optional.of(
@@ -133,7 +139,7 @@ public final class LocalMember implements AutoCloseable {
                                         context,
                                         chosen,
                                         directory.map(RootTokenFile::new),
-                                        observers))
+                                        observers::on))
                         : Optional.empty();
     }
 
@@ -251,7 +257,6 @@ public final class LocalMember implements AutoCloseable {
 
     /// The figures of the member, without asking another one.
     public Vitals vitals() {
-
         return new Vitals(
                 status(),
                 machine.oldestRevision(),

@@ -163,7 +163,7 @@ public final class LogObserver implements Observer {
                     log.log(
                             ERROR,
                             "The root token could not be created, so no client can authenticate"
-+ " (auth.enabled)."
+                                    + " (auth.enabled)."
                                     + " Set CONCORD_ROOT_TOKEN, or make data.dir writable, and start"
                                     + " again.",
                             cause);

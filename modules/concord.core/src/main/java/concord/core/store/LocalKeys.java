@@ -178,7 +178,7 @@ final class LocalKeys {
                 || query.revision().isPresent()) {
             throw new ConcordException.InvalidRequest(
                     "a delete by query removes all current matches: it must not have an offset,"
-+ " limit, cursor or revision");
+                            + " limit, cursor or revision");
         }
         if (query.isWholeByMistake()) {
             throw new ConcordException.InvalidRequest(

@@ -11,6 +11,7 @@ import concord.core.machine.StoreMachine;
 import concord.core.request.AccessRequest;
 import concord.core.request.Changed;
 import concord.core.request.Context;
+import concord.core.value.Redaction;
 import concord.core.value.TokenHash;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -37,7 +38,8 @@ public record LocalTokens(Calls calls, StoreMachine machine, Supplier<Instant> c
     public static String newSecret() {
         byte[] bytes = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(bytes);
-        return "ccd_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        return Redaction.SECRET_PREFIX
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
     IssuedToken create(AccessRequest.CreateToken request, Context context) {

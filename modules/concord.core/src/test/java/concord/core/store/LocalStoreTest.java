@@ -21,7 +21,6 @@ import concord.core.Written;
 import concord.core.backup.LocalBackups;
 import concord.core.face.StoreFace;
 import concord.core.machine.StoreMachine;
-import concord.core.observe.LogObserver;
 import concord.core.request.Context;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
@@ -61,7 +60,7 @@ class LocalStoreTest {
                         new Compressor(settings),
                         settings,
                         new LocalBackups(
-                                calls, context, machine, settings, new LogObserver(), Instant::now),
+                                calls, context, machine, settings, "test", _ -> {}, Instant::now),
                         Optional.empty(),
                         () -> {
                             throw new IllegalStateException("nobody asks for it");

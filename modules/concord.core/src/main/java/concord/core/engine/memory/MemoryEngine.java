@@ -9,7 +9,6 @@ import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Machine;
 import concord.core.spi.MemoryBounds;
-import concord.core.spi.Observer;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
 import java.time.InstantSource;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A single-member engine without persistence, which commits each proposal immediately. Intended
@@ -31,7 +31,7 @@ public final class MemoryEngine implements Engine {
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
     private final Machine machine;
-    private final Observer observer;
+    private final Consumer<Event> events;
     private final InstantSource clock;
     private final String node;
     private final Cluster cluster;
@@ -44,15 +44,15 @@ public final class MemoryEngine implements Engine {
     private volatile @Nullable String stopped;
 
     /// Creates an engine that uses the system clock.
-    public MemoryEngine(Settings settings, Machine machine, Observer observer) {
-        this(settings, machine, observer, InstantSource.system());
+    public MemoryEngine(Settings settings, Machine machine, Consumer<Event> events) {
+        this(settings, machine, events, InstantSource.system());
     }
 
     /// Creates an engine that uses the given clock.
     public MemoryEngine(
-            Settings settings, Machine machine, Observer observer, InstantSource clock) {
+            Settings settings, Machine machine, Consumer<Event> events, InstantSource clock) {
         this.machine = machine;
-        this.observer = observer;
+        this.events = events;
         this.clock = clock;
         this.node = settings.get(Settings.NODE_ID);
         this.bounds = MemoryBounds.of(settings);
@@ -94,7 +94,7 @@ public final class MemoryEngine implements Engine {
             String why = "an entry could not be applied (" + e.getMessage() + "): please report it";
             stopped = why;
             completer.execute(() -> proposal.fail(new ConcordException.Unavailable(why, e)));
-            observer.on(new Event.Failed(node, why, e));
+            events.accept(new Event.Failed(node, why, e));
         }
     }
 

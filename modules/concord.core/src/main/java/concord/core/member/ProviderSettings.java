@@ -1,0 +1,25 @@
+package concord.core.member;
+
+import concord.core.Setting;
+import concord.core.spi.EndpointProvider;
+import concord.core.spi.EngineProvider;
+import concord.core.spi.ObserverProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+
+/// The settings of the linked engines, servers and observers.
+public final class ProviderSettings implements SettingsSource {
+
+    /// For [ServiceLoader].
+    public ProviderSettings() {}
+
+    @Override
+    public List<Setting<?>> settings() {
+        List<Setting<?>> all = new ArrayList<>();
+        ServiceLoader.load(EngineProvider.class).forEach(it -> all.addAll(it.settings()));
+        ServiceLoader.load(EndpointProvider.class).forEach(it -> all.addAll(it.settings()));
+        ServiceLoader.load(ObserverProvider.class).forEach(it -> all.addAll(it.settings()));
+        return all;
+    }
+}
