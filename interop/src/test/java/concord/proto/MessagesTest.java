@@ -64,7 +64,9 @@ class MessagesTest {
 
     private static final int ROUNDS = 2_000;
 
-    private final Random random = new Random(22);
+    private static final long SEED = Long.getLong("seed", 22);
+
+    private final Random random = new Random(SEED);
 
     private <T> T one(List<T> of) {
         return of.get(random.nextInt(of.size()));

@@ -1,62 +1,104 @@
-package concord.json;
+package concord.cli.remote;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.core.Comparison;
 import concord.core.Entry;
-import concord.core.Get;
-import concord.core.Got;
 import concord.core.Key;
-import concord.core.Txn;
-import concord.core.TxnResult;
+import concord.core.Predicate;
+import concord.core.Query;
 import concord.core.Value;
+import concord.json.EntryJson;
+import concord.json.JsonOutput;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/// Random entries survive being written as JSON and read again.
+/// Random values survive being written as JSON and read back, where the product does both. It only
+/// reads transactions, and only writes their results.
 class RoundTripTest {
 
+    private static final int ROUNDS = 1_000;
     private static final long SEED = Long.getLong("seed", 1);
     private static final int[] CHARACTERS = "a/\"\\\n\0 é€😀\u2028".codePoints().toArray();
 
     private final Random random = new Random(SEED);
 
     @Test
-    void an_entry_is_read_as_it_was_written() throws IOException {
-        for (int i = 0; i < 1_000; i++) {
+    void an_exported_entry_is_imported() throws Exception {
+        var options = new ImportedLine.Options(Optional.empty(), false, false);
+        for (int i = 0; i < ROUNDS; i++) {
             Entry entry = entry();
-            Txn txn = Txn.of(Get.of(entry.key()));
-            var result = new TxnResult(true, i, List.of(new Got(Optional.of(entry))));
             var out = new ByteArrayOutputStream();
 
-            JsonOutput.write(out, json -> TxnFields.write(json, txn, result, EntryJson::kept));
+            JsonOutput.write(out, json -> EntryJson.kept(json, entry, true, true));
 
-            JsonFields body = JsonFields.read(out.toByteArray(), "the result", "");
-            JsonSlice response = body.required("responses").list().getFirst();
-            JsonSlice got = response.object("").required("get");
-            assertEquals(entry, read(got.object("").required("entry").object("")), "seed " + SEED);
+            var expected =
+                    new ImportedLine(
+                            ImportForm.CONCORD,
+                            entry.key(),
+                            entry.value(),
+                            entry.expiresAt(),
+                            Optional.empty(),
+                            entry.lease().isPresent(),
+                            List.of());
+            assertEquals(
+                    List.of(expected),
+                    ImportedLine.parse(out.toByteArray(), options),
+                    "seed " + SEED);
         }
     }
 
-    private static Entry read(JsonFields fields) {
-        String key = fields.required("key").text();
-        boolean isEncoded = fields.given("key_encoding").isPresent();
-        return new Entry(
-                Key.of(isEncoded ? Base64.getDecoder().decode(key) : key.getBytes(UTF_8)),
-                PutFields.value(fields),
-                fields.required("create_revision").integer(),
-                fields.required("revision").integer(),
-                fields.required("version").integer(),
-                fields.given("expires_at").map(it -> Instant.parse(it.text())),
-                fields.given("lease").stream().mapToLong(JsonSlice::integer).findAny());
+    @Test
+    void a_query_is_parsed_as_it_was_written() {
+        for (int i = 0; i < ROUNDS; i++) {
+            Query query = query();
+            assertEquals(query, Query.parse(query.toJson()), "seed " + SEED);
+        }
+    }
+
+    private Query query() {
+        return new Query(
+                perhaps(this::text),
+                perhaps(this::text),
+                perhaps(this::text),
+                perhaps(() -> "[a-z]\\d\""),
+                perhaps(() -> Key.of(text())),
+                perhaps(() -> Key.of(text())),
+                perhaps(() -> predicate(3)),
+                random.nextBoolean(),
+                random.nextInt(3),
+                random.nextBoolean() ? OptionalInt.of(random.nextInt(1, 100)) : OptionalInt.empty(),
+                perhaps(() -> Key.of(text())),
+                random.nextBoolean(),
+                random.nextBoolean() ? OptionalLong.of(number()) : OptionalLong.empty());
+    }
+
+    private Predicate predicate(int depth) {
+        String field = "/" + text();
+        Value value = Value.json(json());
+        Comparison comparison = Comparison.values()[random.nextInt(Comparison.values().length)];
+        return switch (random.nextInt(depth == 0 ? 5 : 8)) {
+            case 0 -> new Predicate.Compare(field, comparison, value);
+            case 1 -> new Predicate.In(field, List.of(value, Value.json(json())));
+            case 2 -> new Predicate.Exists(field);
+            case 3 -> new Predicate.StartsWith(field, text());
+            case 4 -> new Predicate.Contains(field, value);
+            case 5 -> new Predicate.And(List.of(predicate(depth - 1), predicate(depth - 1)));
+            case 6 -> new Predicate.Or(List.of(predicate(depth - 1), predicate(depth - 1)));
+            default -> new Predicate.Not(predicate(depth - 1));
+        };
+    }
+
+    private <T> Optional<T> perhaps(Supplier<T> value) {
+        return random.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
     }
 
     private Entry entry() {
