@@ -36,13 +36,13 @@ class ConsoleRoutesTest {
     }
 
     private static HttpResponse<String> get(HttpEndpoint server, String path) throws Exception {
-        return get(server, path, "\"stale\"");
+        return get(server.address(), path, "\"stale\"");
     }
 
-    private static HttpResponse<String> get(HttpEndpoint server, String path, String etag)
+    private static HttpResponse<String> get(String address, String path, String etag)
             throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(URI.create(server.address() + path));
+            var request = HttpRequest.newBuilder(URI.create(address + path));
             return client.send(
                     request.header("If-None-Match", etag).build(),
                     HttpResponse.BodyHandlers.ofString());
@@ -60,7 +60,7 @@ class ConsoleRoutesTest {
             assertTrue(policy.startsWith("default-src 'none'"), policy);
             assertFalse(policy.contains("unsafe"), policy);
             String etag = page.headers().firstValue("ETag").orElseThrow();
-            assertEquals(304, get(server, "/console/", etag).statusCode());
+            assertEquals(304, get(server.address(), "/console/", etag).statusCode());
             Expect.refused(404, "NOT_FOUND", "no file a.js", get(server, "/console/a.js"));
         }
     }
@@ -77,6 +77,9 @@ class ConsoleRoutesTest {
         assertEquals(List.of(), ConsoleRoutes.linked(Settings.defaults()));
         try (TestServer server = new TestServer()) {
             Expect.refused(404, "NOT_FOUND", "concord.console", server.get("/vitals"));
+            for (String path : List.of("/console", "/console/", "/console/main.js")) {
+                assertEquals(404, get(server.address(), path, "*").statusCode(), path);
+            }
         }
     }
 }

@@ -125,8 +125,7 @@ class ListAndQueryRoutesTest {
     void what_is_forgotten_is_told_before_the_answer_begins() throws Exception {
         letters();
         store.compact(3);
-        Expect.refused(
-                410, "COMPACTED", "the oldest available is 3", server.get("/kv?revision=1"));
+        Expect.refused(410, "COMPACTED", "the oldest available is 3", server.get("/kv?revision=1"));
         Expect.refused(
                 410, "COMPACTED", "the oldest available is 3", server.get("/kv/a/1?revision=1"));
     }
