@@ -1,11 +1,15 @@
 package concord.image;
 
+import concord.core.Amend;
 import concord.core.Compression;
 import concord.core.Concord;
 import concord.core.Index;
 import concord.core.Key;
+import concord.core.Lifetime;
 import concord.core.Put;
+import concord.core.Range;
 import concord.core.Store;
+import concord.core.Txn;
 import concord.core.Value;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
@@ -17,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Writes a [Fixture] and the texts that later versions must read from it. `scripts/make-fixture`
@@ -80,6 +85,18 @@ final class FixtureWriter {
         store.touch("expiring/" + name, MONTH.multipliedBy(2));
         store.leases().keepAlive(lease);
         store.leases().revoke(store.leases().grant(MONTH).id());
+
+        long chosen = store.leases().grant(-name.length(), MONTH).id();
+        Key amended = Key.of("amended/" + name);
+        store.put(amended, Value.of(3));
+        store.apply(
+                new Amend(
+                        amended,
+                        Optional.empty(),
+                        Optional.of(new Lifetime.Leased(chosen)),
+                        false));
+        store.txn(Txn.of(Txn.of(Put.of("range/1", Value.of(4)), Put.of("range/2", Value.of(5)))));
+        store.deleteRange(Range.between("range/1", "range/2"));
 
         concord.access()
                 .roles()
