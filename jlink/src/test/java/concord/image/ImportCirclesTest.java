@@ -38,7 +38,8 @@ class ImportCirclesTest {
                         // observers to open one.
                         names(
                                 "core.Concord core.member.LocalMember core.observe.LogObserver",
-                                "core.observe.Observers core.spi.EndpointProvider core.spi.Observer"),
+                                "core.observe.Observers core.spi.EndpointProvider",
+                                "core.spi.Observer"),
                         // A public type and its hidden forms.
                         names("core.Key core.value.StoredKey"),
                         names("core.Value core.value.StoredValue"),
@@ -54,12 +55,13 @@ class ImportCirclesTest {
         assertEquals(
                 Set.of(
                         names(
-                                "core core.audit core.auth core.backup core.command core.engine.memory",
-                                "core.face core.guard core.machine core.member core.observe core.query",
-                                "core.request core.snapshot core.spi core.store core.value core.watch"),
+                                "core core.audit core.auth core.backup core.command",
+                                "core.engine.memory core.face core.guard core.machine",
+                                "core.member core.observe core.query core.request core.snapshot",
+                                "core.spi core.store core.value core.watch"),
                         names(
-                                "cli cli.audit cli.cert cli.cluster cli.completion cli.doctor cli.etcd",
-                                "cli.remote cli.server")),
+                                "cli cli.audit cli.cert cli.cluster cli.completion cli.doctor",
+                                "cli.etcd cli.remote cli.server")),
                 circles(packageImports()));
     }
 

@@ -27,6 +27,7 @@ class RoundTripTest {
 
     private static final int ROUNDS = 1_000;
     private static final long SEED = Long.getLong("seed", 1);
+    private static final List<Comparison> COMPARISONS = List.of(Comparison.values());
     private static final int[] CHARACTERS = "a/\"\\\n\0 é€😀\u2028".codePoints().toArray();
 
     private final Random random = new Random(SEED);
@@ -84,7 +85,7 @@ class RoundTripTest {
     private Predicate predicate(int depth) {
         String field = "/" + text();
         Value value = Value.json(json());
-        Comparison comparison = Comparison.values()[random.nextInt(Comparison.values().length)];
+        Comparison comparison = COMPARISONS.get(random.nextInt(COMPARISONS.size()));
         return switch (random.nextInt(depth == 0 ? 5 : 8)) {
             case 0 -> new Predicate.Compare(field, comparison, value);
             case 1 -> new Predicate.In(field, List.of(value, Value.json(json())));
