@@ -385,7 +385,7 @@ final class RaftEngine implements Engine, LogListener {
         if (why != null) {
             return RaftMember.stopped(Optional.of(why));
         }
-        return mode.status(disk.isFull() ? Optional.of(disk.message()) : Optional.empty());
+        return mode.status(disk.problem());
     }
 
     @Override

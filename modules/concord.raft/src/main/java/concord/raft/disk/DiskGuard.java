@@ -8,6 +8,7 @@ import concord.raft.commit.Admission.Refused;
 import concord.raft.commit.PendingBudget;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -48,17 +49,25 @@ public final class DiskGuard {
         this.observer = observer;
     }
 
-    public boolean isFull() {
-        return refused != null;
+    /// Why writes are rejected, if they are.
+    public Optional<String> problem() {
+        return Optional.ofNullable(refused).map(this::message);
     }
 
-    public String message() {
-        return "the disk of data.dir "
-                + directory
-                + " has less than "
-                + space.reserveBytes()
-                + " bytes free (limits.disk-reserve). Nothing was written; free some disk space"
-                + " or delete keys, and writes will be accepted again";
+    private String message(Refused what) {
+        String text =
+                switch (what) {
+                    case GROWTH ->
+                            "the disk of data.dir %s has less than %s bytes free"
+                                    + " (limits.disk-reserve). Nothing was written; free some disk"
+                                    + " space or delete keys, and writes will be accepted again";
+                    case ALL ->
+                            "the disk of data.dir %s has less than half of %s bytes free"
+                                    + " (limits.disk-reserve), too little even for deletes. Nothing"
+                                    + " was written; free some disk space, and writes will be"
+                                    + " accepted again";
+                };
+        return text.formatted(directory, space.reserveBytes());
     }
 
     /// Checks the free space. Called periodically by one thread.
@@ -78,7 +87,8 @@ public final class DiskGuard {
             observer.on(new Event.DiskFreed(directory, usable));
             return;
         }
-        pending.pause(Admission.Guard.DISK, now, () -> new ConcordException.Unavailable(message()));
+        String why = message(now);
+        pending.pause(Admission.Guard.DISK, now, () -> new ConcordException.Unavailable(why));
         refused = now; // after pausing, so a caller that sees this status is rejected
         if (before == null) {
             observer.on(new Event.DiskFull(directory, usable, space.reserveBytes()));
@@ -90,7 +100,8 @@ public final class DiskGuard {
             return Refused.ALL;
         }
         // A snapshot in progress is about to free space.
-        boolean isFull = usable < space.reserveBytes() && (isFull() || !snapshots.isWriting());
+        boolean isFull =
+                usable < space.reserveBytes() && (refused != null || !snapshots.isWriting());
         return isFull ? Refused.GROWTH : null;
     }
 

@@ -22,6 +22,7 @@ import org.apache.ratis.util.AtomicFileOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// On a full disk writes fail cleanly and nothing acknowledged is lost. Uses a real 48 MB in-memory
@@ -65,6 +66,47 @@ class FullDiskTest {
         }
         assertEquals(1, member.events(Event.DiskFull.class).size());
         assertEquals(1, member.events(Event.DiskFreed.class).size());
+    }
+
+    @Test
+    void deletesAreAdvisedOnlyWhileTheyAreAccepted() throws IOException {
+        try (Concord concord = member().with(RaftSettings.DISK_RESERVE, 8L << 20).open()) {
+            Store store = concord.store();
+            Durable.fill(store, "key", 2, 1);
+
+            leaveFree(6 << 20);
+            Durable.await(() -> !concord.status().ready());
+            String belowReserve = refusal(() -> store.put("key0", Value.of(1)));
+            assertTrue(belowReserve.contains("delete keys"), belowReserve);
+            store.delete("key0");
+            assertFalse(store.get("key0").isPresent());
+
+            leaveFree(3 << 20);
+            Durable.await(() -> refusesDeletes(store));
+            String belowHalf = refusal(() -> store.delete("key1"));
+            assertTrue(belowHalf.contains("limits.disk-reserve"), belowHalf);
+            assertFalse(belowHalf.contains("delete keys"), belowHalf);
+            assertTrue(store.get("key1").isPresent());
+        }
+    }
+
+    private void leaveFree(int bytes) throws IOException {
+        long usable = Files.getFileStore(mountPoint).getUsableSpace();
+        Files.write(
+                Files.createTempFile(mountPoint, "ballast", ""), new byte[(int) usable - bytes]);
+    }
+
+    private static String refusal(Executable write) {
+        return String.valueOf(assertThrows(ConcordException.Unavailable.class, write).getMessage());
+    }
+
+    private static boolean refusesDeletes(Store store) {
+        try {
+            store.delete("absent");
+            return false;
+        } catch (ConcordException.Unavailable e) {
+            return true;
+        }
     }
 
     @Test
