@@ -6,12 +6,14 @@ import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.raft.Durable;
+import concord.raft.LogOwner;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// A disk that is much larger than the data and much smaller than `snapshot.log-bytes`: old log
 /// does not fill it. On a file system in memory, which needs root to mount.
@@ -29,11 +31,12 @@ class SmallDiskTest {
         FullDiskTest.run("umount", mountPoint.toString());
     }
 
-    @Test
-    void takes_writes_for_ever_and_starts_again() {
+    @ParameterizedTest
+    @EnumSource
+    void takes_writes_for_ever_and_starts_again(LogOwner owner) {
         int values = 2_000; // twice what the disk holds
         Durable member =
-                new Durable(mountPoint.resolve("data"))
+                new Durable(mountPoint.resolve("data"), owner)
                         .with(Settings.VALUE_MAX_BYTES, 1L << 20)
                         .with(Settings.HISTORY_MAX_BYTES, 8L << 20);
         byte[] value = new byte[200_000];

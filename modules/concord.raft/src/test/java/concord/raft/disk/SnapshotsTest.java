@@ -5,24 +5,34 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.Condition;
+import concord.core.Put;
+import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
+import concord.raft.LogOwner;
 import concord.raft.config.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Log size triggers snapshots, and the log that they cover is purged.
 class SnapshotsTest {
 
     @TempDir Path directory;
 
-    @Test
-    void theLogIsCutBehindASnapshotAndARestartHasEverything() {
-        Durable member = new Durable(directory).with(RaftSettings.SNAPSHOT_LOG_BYTES, 8L << 20);
+    @ParameterizedTest
+    @EnumSource
+    void theLogIsCutBehindASnapshotAndARestartHasEverything(LogOwner owner) {
+        Durable member =
+                new Durable(directory, owner)
+                        .with(RaftSettings.SNAPSHOT_LOG_BYTES, 8L << 20)
+                        .with(Settings.HISTORY_MAX_BYTES, 8L << 20);
         try (Concord concord = member.open()) {
             for (int round = 0; round < 12; round++) {
                 Durable.fill(concord.store(), "key", 90, 100_000);
@@ -37,17 +47,19 @@ class SnapshotsTest {
         }
     }
 
-    /// The entry that makes the snapshot is the last one for a while.
-    @Test
-    void theLogIsCutWithoutAFurtherEntry() {
-        Durable member = new Durable(directory).with(RaftSettings.SNAPSHOT_LOG_BYTES, 40L << 20);
+    /// The entry that triggers the snapshot is the last one for a while. The puts fail, so they
+    /// fill the log but not the snapshot: a cluster member retains that much log for its followers.
+    @ParameterizedTest
+    @EnumSource
+    void theLogIsCutWithoutAFurtherEntry(LogOwner owner) {
+        Durable member =
+                new Durable(directory, owner).with(RaftSettings.SNAPSHOT_LOG_BYTES, 48L << 20);
+        Put failing = Put.of("absent", Value.raw(new byte[1 << 20])).when(Condition.PRESENT);
         try (Concord concord = member.open()) {
-            for (int i = 0; member.events(Event.SnapshotWritten.class).isEmpty(); i++) {
-                concord.store().put("key" + i % 3, Value.raw(new byte[1 << 20]));
-                if (i >= 39) {
-                    Durable.await(() -> !member.events(Event.SnapshotWritten.class).isEmpty());
-                }
+            for (int i = 0; i < 48; i++) {
+                concord.store().put(failing);
             }
+            Durable.await(() -> !member.events(Event.SnapshotWritten.class).isEmpty());
             Durable.await(() -> member.closedSegments().isEmpty());
         }
     }
