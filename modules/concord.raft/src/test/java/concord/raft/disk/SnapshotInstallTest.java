@@ -1,0 +1,138 @@
+package concord.raft.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.spi.Image;
+import concord.core.spi.Machine;
+import concord.core.spi.Observer;
+import concord.core.spi.Position;
+import concord.core.spi.Surroundings;
+import concord.raft.apply.LogClock;
+import concord.raft.apply.LogListener;
+import concord.raft.apply.LogMachine;
+import concord.raft.commit.TraceSteps;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A follower installs the leader's snapshot. The tests take Ratis' steps: pause the machine, move
+/// the old snapshots aside, move the new one in, and reinitialize.
+class SnapshotInstallTest {
+
+    @TempDir Path group;
+
+    private Runnable duringLoad = () -> {};
+    private RaftStorage storage;
+    private Snapshots snapshots;
+    private LogMachine follower;
+
+    @BeforeEach
+    void start_from_a_snapshot() throws IOException {
+        Machine machine =
+                stub(
+                        Machine.class,
+                        Map.of(
+                                "capture",
+                                () -> stub(Image.class, Map.of()),
+                                "restore",
+                                this::load));
+        Observer nobody = _ -> {};
+        storage = StoredMembership.storage(group, RaftStorage.StartupOption.FORMAT);
+        snapshots =
+                new Snapshots(
+                        machine, nobody, Long.MAX_VALUE, 0, new DiskSpace(group, 0), () -> {});
+        follower =
+                new LogMachine(
+                        machine,
+                        snapshots,
+                        stub(LogListener.class, Map.of()),
+                        new LogClock(Surroundings.REAL),
+                        new TraceSteps("n1", nobody));
+        moveIn(10);
+        follower.open(storage);
+        follower.getLifeCycle().startAndTransition(() -> {});
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        storage.close();
+    }
+
+    @Test
+    void an_own_snapshot_that_finishes_late_does_not_lower_the_durable_index() throws IOException {
+        install(30);
+
+        snapshots.finish(TermIndex.valueOf(1, 20), 0, Duration.ofMinutes(1));
+
+        assertTrue(Files.exists(snapshot(20)));
+        assertEquals(30, snapshots.durableIndex());
+    }
+
+    @Test
+    void the_next_snapshot_is_refused_until_the_previous_one_is_loaded() throws IOException {
+        follower.pause();
+        moveIn(20);
+        assertThrows(IllegalStateException.class, follower::pause);
+        duringLoad = () -> assertThrows(IllegalStateException.class, follower::pause);
+        follower.reinitialize();
+        assertEquals(20, follower.getLastAppliedTermIndex().getIndex());
+
+        install(30);
+
+        assertEquals(30, follower.getLastAppliedTermIndex().getIndex());
+    }
+
+    @Test
+    void after_a_failed_second_rename_the_next_attempt_succeeds() throws IOException {
+        follower.pause();
+        Files.move(group.resolve("sm"), group.resolve("sm.tmp1"));
+
+        follower.pause();
+        assertTrue(Files.exists(snapshot(10)), "the old snapshot is back");
+        moveIn(20);
+        follower.reinitialize();
+
+        assertEquals(20, follower.getLastAppliedTermIndex().getIndex());
+    }
+
+    private void install(long index) throws IOException {
+        follower.pause();
+        moveIn(index);
+        follower.reinitialize();
+    }
+
+    private void moveIn(long index) throws IOException {
+        Files.createFile(snapshot(index));
+    }
+
+    private Path snapshot(long index) {
+        return group.resolve("sm").resolve("snapshot.1_" + index);
+    }
+
+    private Position load() {
+        duringLoad.run();
+        return Position.START;
+    }
+
+    /// Answers the named methods, and does nothing in the others.
+    private static <T> T stub(Class<T> type, Map<String, Supplier<?>> answers) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (_, method, _) ->
+                                answers.getOrDefault(method.getName(), () -> null).get()));
+    }
+}
