@@ -34,14 +34,17 @@ public final class Log implements AutoCloseable {
             log.libraries.removeHandler(handler);
         }
         LogLevel level = settings.get(LogProvider.LEVEL);
-        log.libraries.addHandler(
+        boolean isDebug = level.compareTo(LogLevel.DEBUG) >= 0;
+        Handler lines =
                 switch (settings.get(LogProvider.FORMAT)) {
                     case TEXT -> new Lines(target);
                     case JSON -> new JsonLines(target, settings.get(Settings.NODE_ID));
-                });
+                };
+        lines.setFilter(event -> isDebug || !RatisNoise.matches(event));
+        log.libraries.addHandler(lines);
         log.libraries.setLevel(level.libraries());
         log.own.setLevel(level.own());
-        log.starts.setLevel(level.compareTo(LogLevel.DEBUG) >= 0 ? null : Level.OFF);
+        log.starts.setLevel(isDebug ? null : Level.OFF);
         return log;
     }
 

@@ -19,7 +19,8 @@ public final class LogProvider implements ObserverProvider {
             Setting.choice(
                     "log.level",
                     LogLevel.INFO,
-                    "Log level. Bundled libraries are one level less verbose.");
+                    "Log level. Bundled libraries are one level less verbose;"
+                            + " routine Raft warnings need debug.");
 
     /// `log.format`: text or JSON.
     public static final Setting<LogFormat> FORMAT =
