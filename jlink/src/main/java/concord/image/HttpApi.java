@@ -38,6 +38,13 @@ final class HttpApi implements AutoCloseable {
                         .PUT(BodyPublishers.ofString("{\"value\":" + json + "}")));
     }
 
+    Answer put(String key, byte[] raw) {
+        return send(
+                request("kv/" + key)
+                        .header("Content-Type", "application/octet-stream")
+                        .PUT(BodyPublishers.ofByteArray(raw)));
+    }
+
     Answer get(String key) {
         return send(request("kv/" + key).GET());
     }

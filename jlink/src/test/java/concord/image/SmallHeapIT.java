@@ -3,11 +3,17 @@ package concord.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.testkit.Await;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +24,9 @@ class SmallHeapIT {
 
     private static final int OK = 200;
     private static final int TOO_MANY = 429;
+    private static final int TIMEOUT = 504;
+    private static final int VALUE_MAX_BYTES = 16 << 20;
+    private static final int WATCHES = 5_000;
 
     @TempDir Path directory;
 
@@ -63,6 +72,45 @@ class SmallHeapIT {
         try (Server server = start("128m");
                 HttpApi api = new HttpApi(server.address())) {
             assertEquals(OK, api.get("k" + (accepted - 1)).status());
+        }
+    }
+
+    @Test
+    void two_clients_write_the_largest_values_beside_idle_watches() throws IOException {
+        byte[] raw = new byte[VALUE_MAX_BYTES];
+        new Random(1).nextBytes(raw);
+        String json = '"' + HexFormat.of().formatHex(raw, 0, VALUE_MAX_BYTES / 2 - 1) + '"';
+        try (Server server = start("256m");
+                HttpApi api = new HttpApi(server.address());
+                IdleWatches _ = new IdleWatches(server.address(), WATCHES)) {
+            overwriteTwoKeys(key -> api.put(key, raw));
+            overwriteTwoKeys(key -> api.put(key, json));
+            assertEquals(OK, api.delete("a").status());
+            assertEquals(0, server.terminate().end().code());
+        }
+    }
+
+    /// Two clients overwrite a key each, and retry when the server is overloaded or slow.
+    private static void overwriteTwoKeys(Function<String, HttpApi.Answer> put) {
+        Stream.of("a", "b")
+                .map(key ->
+                        CompletableFuture.runAsync(
+                                () -> overwrite(key, put), Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private static void overwrite(String key, Function<String, HttpApi.Answer> put) {
+        for (int i = 0; i < 2; i++) {
+            Await.until(
+                    "a put of " + key,
+                    () -> {
+                        HttpApi.Answer answer = put.apply(key);
+                        assertTrue(
+                                Set.of(OK, TOO_MANY, TIMEOUT).contains(answer.status()),
+                                answer::toString);
+                        return answer.status() == OK;
+                    });
         }
     }
 
