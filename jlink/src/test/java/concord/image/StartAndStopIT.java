@@ -3,6 +3,7 @@ package concord.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +52,23 @@ class StartAndStopIT {
                     server.banner()
                             .replaceAll("Concord \\S+,", "Concord VERSION,")
                             .replaceAll("127.0.0.1:\\d+", "127.0.0.1:PORT"));
+        }
+    }
+
+    /// Not an error: root in a container commonly writes to a volume of the host's user.
+    @Test
+    void a_start_on_the_data_of_another_user_warns() throws IOException {
+        Files.setOwner(
+                Files.createDirectory(directory.resolve("data")),
+                directory
+                        .getFileSystem()
+                        .getUserPrincipalLookupService()
+                        .lookupPrincipalByName("nobody"));
+        try (Server server = Image.start(directory)) {
+            server.banner();
+            String log = server.terminate().end().err();
+
+            assertTrue(log.contains("stop it, and start it as nobody"), log);
         }
     }
 
