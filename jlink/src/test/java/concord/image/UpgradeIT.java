@@ -81,6 +81,12 @@ class UpgradeIT {
             upgrade(cluster, "n3");
             progress(callers);
 
+            // An upgraded leader stops cleanly under load.
+            String leader = cluster.awaitLeader();
+            assertEquals(0, cluster.stop(leader), "the exit code of the leader " + leader);
+            cluster.restart(leader, Image.CONCORD);
+            progress(callers);
+
             Set<String> written = new HashSet<>(callers.end());
             System.out.println("upgraded one by one: " + callers);
             for (String id : cluster.ids()) {
