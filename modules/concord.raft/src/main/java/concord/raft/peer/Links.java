@@ -74,8 +74,7 @@ public final class Links implements AutoCloseable {
         ClientCalls.asyncUnaryCall(
                 link.channel.newCall(
                         call.method(),
-                        CallOptions.DEFAULT.withDeadlineAfter(
-                                limit.toNanos(), TimeUnit.NANOSECONDS)),
+                        call.options().withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)),
                 new Request(node, cluster.get(), content).encoded(),
                 new StreamObserver<>() {
                     @Override
@@ -160,6 +159,8 @@ public final class Links implements AutoCloseable {
                 NettyChannelBuilder.forTarget(to.toString())
                         .proxyDetector(_ -> null)
                         .disableRetry()
+                        // A fixed window spares the ping that gRPC sends to size it after replies.
+                        .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                         .maxInboundMessageSize(messageMaxBytes);
         if (tls == null) {
             builder.usePlaintext();

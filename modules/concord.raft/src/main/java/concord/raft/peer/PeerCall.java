@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /// Concord's own RPCs between members, served by the same gRPC server as Ratis' RPCs.
@@ -46,6 +47,14 @@ public enum PeerCall {
 
     MethodDescriptor<byte[], byte[]> method() {
         return method;
+    }
+
+    /// A read waits for the replies to [#TERM] and [#READ_INDEX], so the connection's thread
+    /// handles them itself. Their continuations must not block.
+    CallOptions options() {
+        return this == TERM || this == READ_INDEX
+                ? CallOptions.DEFAULT.withExecutor(Runnable::run)
+                : CallOptions.DEFAULT;
     }
 
     private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
