@@ -95,7 +95,10 @@ public record Endpoint(String host, int port) {
                             + host
                             + "' is neither an IP address nor a host name (at most 253"
                             + " characters: letters, digits and '-' between dots, and a letter"
-                            + " after the last dot)");
+                            + " after the last dot)"
+                            + (host.contains("_")
+                                    ? "; use the address, or an alias without '_'"
+                                    : ""));
         }
         return host.toLowerCase(Locale.ROOT);
     }
