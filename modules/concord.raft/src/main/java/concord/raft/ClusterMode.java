@@ -40,6 +40,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -178,7 +179,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void start() throws IOException {
         known.ifPresent(it -> id = it);
-        raft.start();
+        try {
+            raft.start();
+        } catch (CompletionException e) {
+            throw known.map(it -> StoredMembership.explain(directory.group(it), e)).orElse(e);
+        }
         if (known.isPresent()) {
             enter(known.get(), formation.founders(known.get().toString()));
             return;

@@ -15,7 +15,6 @@ import concord.raft.disk.OfflineGroup;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
-import concord.raft.form.Agreement;
 import concord.raft.form.ClusterId;
 import concord.raft.members.SoloCluster;
 import concord.raft.peer.Endpoint;
@@ -70,7 +69,8 @@ final class SoloMode implements RaftMode {
         this.id = known.orElseGet(ClusterId::random);
         this.cluster = new SoloCluster(node, settings.get(Settings.CLUSTER_NAME), id.toString());
         if (isNew || !StoredMembership.hasBegun(directory.group(id))) {
-            Agreement.kept(directory)
+            directory
+                    .formation()
                     .filter(agreed -> isNew || agreed.cluster().equals(id.toString()))
                     .ifPresent(agreed -> requireNone(agreed.others(node)));
         }

@@ -2,10 +2,12 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.raft.form.Agreement;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Formation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,13 +101,25 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     }
 
     /// The cluster that the member belongs to, if it belongs to one.
+    ///
+    /// @throws ConcordException.OpenFailed if the record disagrees with the log
     public Optional<ClusterId> cluster() throws IOException {
         Path path = root.resolve("cluster");
-        if (Files.exists(path)) {
-            return Optional.of(ClusterId.parse(Files.readString(path).strip()));
+        Optional<ClusterId> recorded = read(path, text -> ClusterId.parse(text.strip()));
+        List<ClusterId> groups = groups();
+        if (recorded.isPresent()) {
+            ClusterId id = recorded.get();
+            // Otherwise the member would start an empty log beside its real one.
+            if (!groups.isEmpty()
+                    && !groups.contains(id)
+                    && !Files.isDirectory(new GroupReplacement(this).staged(id))) {
+                throw RepairAdvice.damaged(
+                        path,
+                        "it names the cluster " + id + ", but the log is of " + groups.getFirst());
+            }
+            return recorded;
         }
         // A directory without this file has a single Raft group, named after its cluster.
-        List<ClusterId> groups = groups();
         if (groups.size() > 1) {
             throw new ConcordException.OpenFailed(
                     "data.dir "
@@ -136,9 +151,8 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     }
 
     @Override
-    public Optional<String> formation() throws IOException {
-        Path path = root.resolve("formation");
-        return Files.exists(path) ? Optional.of(Files.readString(path)) : Optional.empty();
+    public Optional<Agreement> formation() throws IOException {
+        return read(root.resolve("formation"), Agreement::read);
     }
 
     @Override
@@ -159,7 +173,7 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         FormatFile format = new FormatFile(root);
         String name = Settings.VALUE_MAX_BYTES.name();
         long now = settings.get(Settings.VALUE_MAX_BYTES);
-        long largest = Long.parseLong(format.get(name).orElse("0"));
+        long largest = format.number(name);
         if (now > largest) {
             format.put(name, Long.toString(now));
         }
@@ -197,6 +211,22 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
 
     public Path repaired() {
         return root.resolve("repaired");
+    }
+
+    /// Parses a small text file, if it exists.
+    ///
+    /// @throws ConcordException.OpenFailed if the parser rejects it
+    static <T> Optional<T> read(Path path, Function<String, T> parser) throws IOException {
+        if (!Files.exists(path)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(parser.apply(Files.readString(path)));
+        } catch (CharacterCodingException e) {
+            throw RepairAdvice.damaged(path, "it is not UTF-8");
+        } catch (IllegalArgumentException | ConcordException e) {
+            throw RepairAdvice.damaged(path, String.valueOf(e.getMessage()));
+        }
     }
 
     /// Replaces a file atomically and durably.

@@ -34,11 +34,10 @@ final class FormatFile {
             return;
         }
         Map<String, String> theirs = read();
-        String written = theirs.getOrDefault("format", "");
+        String written = required(theirs, "format");
         if (!written.equals(format)) {
             throw new ConcordException.OpenFailed(
-                    "data.dir "
-                            + root
+                    path
                             + " has format '"
                             + written
                             + "'; this version of Concord reads "
@@ -46,7 +45,7 @@ final class FormatFile {
                             + ": run the version that wrote it, or a newer one");
         }
         for (String name : new String[] {"node.id", "cluster.name"}) {
-            String theirsValue = theirs.getOrDefault(name, "");
+            String theirsValue = required(theirs, name);
             if (!theirsValue.equals(ours.get(name))) {
                 throw new ConcordException.OpenFailed(
                         "data.dir "
@@ -59,9 +58,24 @@ final class FormatFile {
                                 + name
                                 + " is '"
                                 + ours.get(name)
-                                + "': set it back, or use another data.dir");
+                                + "': set it back, or use another data.dir. The name is stored in "
+                                + path);
             }
         }
+    }
+
+    private String required(Map<String, String> values, String name) {
+        String value = values.get(name);
+        if (value == null) {
+            throw RepairAdvice.damaged(path, "it has no " + name);
+        }
+        return value;
+    }
+
+    /// A number, or 0 if there is none.
+    long number(String name) throws IOException {
+        return DataDirectory.read(path, text -> Long.valueOf(parse(text).getOrDefault(name, "0")))
+                .orElse(0L);
     }
 
     Optional<String> get(String name) throws IOException {
@@ -76,8 +90,12 @@ final class FormatFile {
     }
 
     private Map<String, String> read() throws IOException {
+        return DataDirectory.read(path, FormatFile::parse).orElseThrow();
+    }
+
+    private static Map<String, String> parse(String text) {
         Map<String, String> values = new TreeMap<>();
-        for (String line : Files.readAllLines(path)) {
+        for (String line : text.lines().toList()) {
             int equals = line.indexOf('=');
             if (equals > 0) {
                 values.put(line.substring(0, equals), line.substring(equals + 1));

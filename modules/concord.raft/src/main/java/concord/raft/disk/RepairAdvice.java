@@ -1,5 +1,8 @@
 package concord.raft.disk;
 
+import concord.core.ConcordException;
+import java.nio.file.Path;
+
 /// Instructions for rebuilding a member with lost or damaged data, for use in error messages.
 ///
 /// A cluster member must not simply restart under its old name with an empty directory or an older
@@ -13,4 +16,15 @@ public final class RepairAdvice {
                     + " data.dir and restore a backup (concord backup restore)";
 
     private RepairAdvice() {}
+
+    /// The refusal to start with a damaged file.
+    static ConcordException.OpenFailed damaged(Path file, String why) {
+        return new ConcordException.OpenFailed(
+                "the file "
+                        + file
+                        + " is damaged: "
+                        + why
+                        + ". Nothing was changed. Check the disk. If the file cannot be corrected: "
+                        + REBUILD);
+    }
 }

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -107,7 +109,10 @@ public final class StoredMembership {
             return Optional.empty();
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return Optional.of(LogProtoUtils.toRaftConfiguration(LogEntryProto.parseFrom(in)));
+            RaftConfiguration members =
+                    LogProtoUtils.toRaftConfiguration(LogEntryProto.parseFrom(in));
+            members.getAllPeers().forEach(Peer::of); // checks names and addresses
+            return Optional.of(members);
         } catch (IOException | RuntimeException e) {
             throw new ConcordException.OpenFailed(
                     "the file "
@@ -118,6 +123,20 @@ public final class StoredMembership {
                             + RepairAdvice.REBUILD,
                     e);
         }
+    }
+
+    /// Names the stored membership if Ratis did not start because the log contradicts it. Ratis
+    /// reports that only as an assertion without a message.
+    public static RuntimeException explain(Path group, CompletionException failure) {
+        boolean isContradicted =
+                failure.getCause() instanceof IllegalStateException assertion
+                        && Arrays.stream(assertion.getStackTrace())
+                                .anyMatch(it -> it.getMethodName().equals("addConfiguration"));
+        return isContradicted
+                ? RepairAdvice.damaged(
+                        group.resolve(CURRENT).resolve(CONFIGURATION),
+                        "its members differ from those in the log")
+                : failure;
     }
 
     /// Opens Ratis' storage of a group, which stays locked until it is closed.

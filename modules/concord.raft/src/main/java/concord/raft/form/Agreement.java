@@ -3,7 +3,6 @@ package concord.raft.form;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.raft.peer.Peer;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +17,6 @@ public record Agreement(String cluster, String coordinator, List<Peer> members) 
     /// Copies the list.
     public Agreement {
         members = List.copyOf(members);
-    }
-
-    /// The stored agreement, if any.
-    public static Optional<Agreement> kept(Formation.Disk disk) throws IOException {
-        return disk.formation().map(Agreement::read);
     }
 
     /// The names of the other parties to the agreement.
@@ -58,7 +52,8 @@ public record Agreement(String cluster, String coordinator, List<Peer> members) 
         return new String(Json.bytes(json()), StandardCharsets.UTF_8);
     }
 
-    static Agreement read(String text) {
+    /// Parses the stored form.
+    public static Agreement read(String text) {
         return read(Json.read(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -54,7 +54,7 @@ public final class Formation {
     /// Storage for this member's agreement.
     public interface Disk {
         /// The stored agreement, if any.
-        Optional<String> formation() throws IOException;
+        Optional<Agreement> formation() throws IOException;
 
         /// Stores an agreement durably.
         void keepFormation(String text) throws IOException;
@@ -100,7 +100,7 @@ public final class Formation {
         this.discovery = discovery;
         this.links = links;
         this.disk = disk;
-        this.agreement = Agreement.kept(disk).orElse(null);
+        this.agreement = disk.formation().orElse(null);
     }
 
     /// This member's introduction while it is not in a cluster.

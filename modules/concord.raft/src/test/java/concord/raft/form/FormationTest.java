@@ -75,7 +75,7 @@ class FormationTest {
                     Json.object().put("do", "join").put("cluster", FORMED).put("name", "test"));
 
             assertEquals(new Formation.Outcome(FORMED, List.of()), coming.join());
-            assertEquals(Optional.of(new Agreement(FORMED, "n2", List.of())), Agreement.kept(data));
+            assertEquals(Optional.of(new Agreement(FORMED, "n2", List.of())), data.formation());
         } finally {
             other.shutdownNow();
         }
