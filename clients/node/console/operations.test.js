@@ -10,17 +10,19 @@ import {fixture} from './support/fixture.js';
 
 const {cluster, call, open} = fixture();
 
-test('axe-core finds nothing on any page, light and wide or dark and narrow', async t => {
+test('axe-core finds nothing on any page, light or dark, wide or narrow', async t => {
   const tab = await open(t, 'a-wrong-token');
   await tab.page.locator('.sign-in [role=alert]').waitFor();
   await tab.assertAccessible('sign-in');
   await tab.signIn(ROOT);
   for (const [name, step] of Object.entries(TOUR)) {
     await step(tab);
-    await look(tab, 'dark', 320);
-    await tab.assertAccessible(`${name}, dark`);
-    await look(tab, 'light', 1360);
-    await tab.assertAccessible(`${name}, light`);
+    for (const width of [320, 1360]) {
+      for (const scheme of ['dark', 'light']) {
+        await look(tab, scheme, width);
+        await tab.assertAccessible(`${name}, ${scheme}, ${width}`);
+      }
+    }
   }
 });
 
