@@ -25,8 +25,7 @@ public record Put(
         SoleCondition.requireOneKey(condition);
         if (value == null) {
             throw new ConcordException.InvalidRequest(
-                    "the value is null: to remove a key, delete it; to store a JSON"
-                            + " null, put"
+                    "the value is null: to remove a key, delete it; to store a JSON null, put"
                             + " Value.json(\"null\")");
         }
     }

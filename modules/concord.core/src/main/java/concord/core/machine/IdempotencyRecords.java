@@ -102,6 +102,8 @@ final class IdempotencyRecords implements SnapshotSection {
         forget(time);
     }
 
+    /// This message is replicated state. Rewording it would make members of different releases
+    /// diverge.
     private static Reply onlyThatItWas(String key, Reply reply) {
         return reply instanceof Reply.ToTransact(TxnResult result)
                 ? new Reply.Refused(
@@ -111,8 +113,8 @@ final class IdempotencyRecords implements SnapshotSection {
                                 + "' was executed at revision "
                                 + result.revision()
                                 + (result.succeeded()
-                                        ? ", its compares succeeded"
-                                        : ", its compares failed")
+                                        ? ", its compares held"
+                                        : ", its compares did not hold")
                                 + "; its results were too large to be kept: read the keys")
                 : reply;
     }

@@ -25,6 +25,8 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Which transaction is the one that an idempotency key was used for before.
 class IdempotencyRecordsTest {
@@ -139,6 +141,26 @@ class IdempotencyRecordsTest {
         var again = assertInstanceOf(Reply.Refused.class, driver.ride(once));
         assertTrue(again.message().contains("executed at revision 2"), again.message());
         assertEquals(2, driver.machine.counts().revision());
+    }
+
+    /// The text is part of the state, which members of different releases compare.
+    @ParameterizedTest
+    @CsvSource({"true, held", "false, did not hold"})
+    void theRecordOfALargeReplyKeepsItsReleasedWording(boolean succeeded, String words) {
+        Driver driver = new Driver();
+        driver.ride(new Command.Write(Put.of("large", Value.raw(new byte[1 << 20]))));
+        var read = (Reply.ToTransact) driver.ride(new Command.Transact(Txn.of(Get.of("large"))));
+        Reply large = new Reply.ToTransact(new TxnResult(succeeded, 2, read.result().results()));
+        IdempotencyRecords records = new IdempotencyRecords();
+        records.add("name", proposed(TEXT), large, 0);
+        assertEquals(
+                new Reply.Refused(
+                        Reply.Reason.INVALID_REQUEST,
+                        "the transaction of idempotency_key 'name' was executed at revision 2, its"
+                                + " compares "
+                                + words
+                                + "; its results were too large to be kept: read the keys"),
+                records.find("name", proposed(TEXT)));
     }
 
     @Test
