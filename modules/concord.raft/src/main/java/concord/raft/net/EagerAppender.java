@@ -43,6 +43,7 @@ final class EagerAppender extends GrpcLogAppender {
     private volatile boolean streamBroke;
     private volatile long connectedNanos = System.nanoTime();
     private volatile boolean isSendingSnapshot;
+    private volatile boolean isSnapshotWithheld;
     private volatile long told = -1;
     private volatile long toldNanos = System.nanoTime();
 
@@ -154,12 +155,12 @@ final class EagerAppender extends GrpcLogAppender {
 
     @Override
     public long getWaitTimeMs() {
-        return isWindowFull() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
+        return sendsOnlyHeartbeats() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
     }
 
-    private boolean isWindowFull() {
+    private boolean sendsOnlyHeartbeats() {
         updateInFlight();
-        return inFlight.isEnough();
+        return inFlight.isEnough() || isSnapshotWithheld;
     }
 
     private long commitDelayMillis() {
@@ -168,6 +169,17 @@ final class EagerAppender extends GrpcLogAppender {
         }
         long left = COMMIT_DELAY_NANOS - (System.nanoTime() - toldNanos);
         return left <= 0 ? 0 : 1 + TimeUnit.NANOSECONDS.toMillis(left);
+    }
+
+    /// Withholds the snapshot until the follower answers. Ratis would read and send it several
+    /// times a second for as long as the follower is down.
+    @Override
+    public @Nullable SnapshotInfo shouldInstallSnapshot() {
+        SnapshotInfo needed = super.shouldInstallSnapshot();
+        isSnapshotWithheld =
+                needed != null
+                        && !isHeard(Duration.ofMillis(getServer().properties().maxRpcTimeoutMs()));
+        return isSnapshotWithheld ? null : needed;
     }
 
     @Override
@@ -187,14 +199,15 @@ final class EagerAppender extends GrpcLogAppender {
             getLeaderState().restart(this); // stops this appender, as the member is gone
             return null;
         }
-        boolean hasEnough = isWindowFull();
+        boolean hasEnough = sendsOnlyHeartbeats();
         if (inFlight.isStuck(System.nanoTime())) {
             reconnect();
         }
         if (hasEnough && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
             return null;
         }
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        AppendEntriesRequestProto request =
+                super.newAppendEntriesRequest(callId, heartbeat || hasEnough);
         if (request != null) {
             told = request.getLeaderCommit();
             toldNanos = System.nanoTime();
