@@ -21,9 +21,10 @@ def parse_arguments():
     parser = argparse.ArgumentParser(prog="bench/run all", description=__doc__)
     parser.add_argument("sections", nargs="*", metavar="SECTION", help=f"{', '.join(SECTIONS)}; default: all")
     parser.add_argument("--length", type=float, default=12,
-                        help="scales rounds and times: 1 takes about 15 minutes, the default of 12 about 100 minutes;"
-                             " below 1 the data shrinks too, for a smoke test")
-    parser.add_argument("--short", dest="length", action="store_const", const=1, help="the same as --length 1")
+                        help="scales rounds and times: the default of 12 takes about 100 minutes;"
+                             " below 1 the data shrinks to a tenth")
+    parser.add_argument("--short", dest="length", action="store_const", const=0.5,
+                        help="rough figures within ten minutes; the same as --length 0.5")
     parser.add_argument("--page", type=pathlib.Path, default="docs/performance.md", help="the page to rewrite")
     arguments = parser.parse_intermixed_args()
     arguments.sections = arguments.sections or list(SECTIONS)

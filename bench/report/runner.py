@@ -48,8 +48,8 @@ class Runner:
         return round(seconds * min(self.length, 4), 3)
 
     def size(self, count):
-        """Shrinks data for a smoke test."""
-        return count if self.length >= 1 else count // 100
+        """Shrinks data for a short run."""
+        return count if self.length >= 1 else count // 10
 
     def __call__(self, program, *arguments, **options):
         command = [f"bench/{program}", *map(str, arguments)]
