@@ -81,12 +81,14 @@ final class EagerAppender extends GrpcLogAppender {
 
     /// Called when the follower stands for election, which shows that it does not hear this leader.
     /// If it has not replied either, the connection is stuck: it looks healthy but loses messages
-    /// until TCP gives up, minutes later.
+    /// until TCP gives up, minutes later. A large transfer can delay heartbeats too, and
+    /// reconnecting would restart it, so it is given its time.
     void standsForElection() {
         long limit =
                 isSendingSnapshot
                         ? SNAPSHOT_SILENCE_MILLIS
-                        : getServer().properties().maxRpcTimeoutMs();
+                        : getServer().properties().maxRpcTimeoutMs()
+                                + TimeUnit.NANOSECONDS.toMillis(inFlight.transferNanos());
         if (getFollower().getLastRpcResponseTime().elapsedTimeMs() > limit) {
             reconnect();
         }

@@ -3,10 +3,11 @@ package concord.raft.net;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The entries sent to a follower and not yet acknowledged.
 ///
-/// Not thread-safe: confined to the sender thread.
+/// Confined to the sender thread, except for [#transferNanos].
 final class InFlightAppends {
 
     /// The slowest supported link, in bytes per second: 2 Mbit/s.
@@ -22,7 +23,7 @@ final class InFlightAppends {
     private record Sent(long last, long bytes) {}
 
     private final Deque<Sent> sent = new ArrayDeque<>();
-    private long bytes;
+    private final AtomicLong bytes = new AtomicLong();
     private long newest;
     private boolean isRepeated;
 
@@ -31,7 +32,7 @@ final class InFlightAppends {
     /// @param last the index of the last of them
     void add(long last, long length, long nanoTime) {
         sent.add(new Sent(last, length));
-        bytes += length;
+        bytes.addAndGet(length);
         newest = nanoTime;
     }
 
@@ -41,11 +42,11 @@ final class InFlightAppends {
     /// @param next the next index to send
     void update(long match, long next) {
         while (!sent.isEmpty() && sent.getFirst().last() <= match) {
-            bytes -= sent.removeFirst().bytes();
+            bytes.addAndGet(-sent.removeFirst().bytes());
             isRepeated = false;
         }
         while (!sent.isEmpty() && sent.getLast().last() >= next) {
-            bytes -= sent.removeLast().bytes();
+            bytes.addAndGet(-sent.removeLast().bytes());
             isRepeated = true;
         }
     }
@@ -53,7 +54,7 @@ final class InFlightAppends {
     /// Drops all entries, because the connection has lost them.
     void clear() {
         sent.clear();
-        bytes = 0;
+        bytes.set(0);
         isRepeated = false;
     }
 
@@ -62,13 +63,17 @@ final class InFlightAppends {
     }
 
     boolean isEnough() {
-        return bytes >= WINDOW_BYTES;
+        return bytes.get() >= WINDOW_BYTES;
+    }
+
+    /// The time that the slowest link needs for the entries.
+    long transferNanos() {
+        return TimeUnit.SECONDS.toNanos(bytes.get()) / SLOWEST_LINK;
     }
 
     /// Whether even the slowest link would have delivered the entries by now, so they must be lost.
     boolean isOverdue(long nanoTime) {
-        long limit = ANSWER_NANOS + TimeUnit.SECONDS.toNanos(bytes) / SLOWEST_LINK;
-        return !sent.isEmpty() && nanoTime - newest > limit;
+        return !sent.isEmpty() && nanoTime - newest > ANSWER_NANOS + transferNanos();
     }
 
     /// Whether resent entries are overdue too, which means that the connection delivers nothing.

@@ -1,5 +1,6 @@
 package concord.raft.net;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,6 +28,14 @@ final class InFlightAppendsTest {
         inFlight.add(1, 16 << 20, 0);
         assertFalse(isOverdueAfter(60));
         assertTrue(isOverdueAfter(70));
+    }
+
+    @Test
+    void onlyUnacknowledgedEntriesNeedTransferTime() {
+        inFlight.add(1, 16 << 20, 0);
+        assertEquals(Duration.ofSeconds(64).toNanos(), inFlight.transferNanos());
+        inFlight.update(1, 2);
+        assertEquals(0, inFlight.transferNanos());
     }
 
     @Test
