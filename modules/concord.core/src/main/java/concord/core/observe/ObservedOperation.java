@@ -64,6 +64,11 @@ final class ObservedOperation {
         }
     }
 
+    /// Whether an observer waits for its end. Tracing waits only for sampled operations.
+    boolean isObserved() {
+        return !first.equals(Observation.NONE);
+    }
+
     /// The trace context of its work.
     TraceContext trace() {
         return given;

@@ -115,6 +115,9 @@ public final class Operations {
     <T> CompletableFuture<T> pipelined(
             int wanting, OperationCall call, Supplier<CompletableFuture<T>> operation) {
         ObservedOperation seen = begin(wanting, call);
+        if (!seen.isObserved()) {
+            return operation.get();
+        }
         CompletableFuture<T> answer;
         try {
             answer = seen.trace().during(operation);
