@@ -108,10 +108,10 @@ def cost(run):
     rows = []
     for observer, label in observers.items():
         out = run("run", "cost", observer, pairs)
-        figures = [[out.median(field, load=load) for field in ("ratio", "q1", "q3")] for load in loads]
-        rows.append([label, *("{:.2f} ({:.2f} to {:.2f})".format(*each) for each in figures)])
+        figures = [[out.median(field, load=load) for field in ("ratio", "error")] for load in loads]
+        rows.append([label, *("{:.2f} ± {:.2f}".format(*each) for each in figures)])
     return (f"{table(['Enabled', *loads.values()], rows)}\n\n"
-            f"Median and quartiles of {pairs} pairs of turns, after as many for warm-up.")
+            f"Means of {pairs} pairs of turns, after as many for warm-up. Here `±` is two standard errors.")
 
 
 @section()

@@ -20,13 +20,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
-/// What metrics, traces or an audit trail cost a durable member in its application: two members in
-/// this JVM, one with it and one without, called in turns of a fraction of a second.
+/// Measures the cost of metrics, tracing or the audit trail. Two durable members run in this JVM,
+/// one with the feature and one without, and take turns of a fraction of a second, so that a change
+/// in the machine's speed affects both.
 ///
-/// A machine whose speed changes from one second to the next changes it for both, so the ratio of
-/// two turns that follow each other tells more than the medians of either. Every second pair of
-/// turns is the other way round.
+/// The result is the ratio of the mean rates, with two standard errors. A median would mislead: a
+/// turn of puts is either hit by a collection or a snapshot or not, and the median picks one kind.
 final class Cost implements AutoCloseable {
 
     private static final int KEYS = 1 << 16;
@@ -48,7 +49,14 @@ final class Cost implements AutoCloseable {
         Map<String, String> all = new HashMap<>(OFF);
         all.putAll(settings);
         all.put("data.dir", directory.toString());
+        // Both members load the same snapshot, so their entries lie alike in memory. Entries that
+        // were put lie as the collections of that moment left them, which decides a get's speed.
+        try (Concord filled = Concord.open(Settings.parse(all))) {
+            Dataset.fill(new ConcordTarget(filled), new Dataset(KEYS, 1).writers());
+        }
+        System.gc();
         concord = Concord.open(Settings.parse(all));
+        System.gc();
         target = new ConcordTarget(concord);
     }
 
@@ -110,14 +118,12 @@ final class Cost implements AutoCloseable {
             throws Exception {
         Turns off = new Turns(without, name, Load.parse(load), Duration.ofMillis(millis));
         Turns on = new Turns(with, name, Load.parse(load), Duration.ofMillis(millis));
-        System.gc(); // both members' entries are where they stay
         for (int i = 0; i < pairs; i++) {
             off.take();
             on.take();
         }
         double[] rateOff = new double[pairs];
         double[] rateOn = new double[pairs];
-        double[] ratio = new double[pairs];
         for (int i = 0; i < pairs; i++) {
             if (i % 2 == 0) {
                 rateOff[i] = off.take();
@@ -126,21 +132,24 @@ final class Cost implements AutoCloseable {
                 rateOn[i] = on.take();
                 rateOff[i] = off.take();
             }
-            ratio[i] = rateOn[i] / rateOff[i];
         }
-        Arrays.sort(rateOff);
-        Arrays.sort(rateOn);
-        Arrays.sort(ratio);
+        double meanOff = Arrays.stream(rateOff).sum() / pairs;
+        double meanOn = Arrays.stream(rateOn).sum() / pairs;
+        double ratio = meanOn / meanOff;
+        double squares =
+                IntStream.range(0, pairs)
+                        .mapToDouble(i -> Math.pow(rateOn[i] - ratio * rateOff[i], 2))
+                        .sum();
+        double standardError = Math.sqrt(squares / pairs / (pairs - 1)) / meanOff;
         System.out.printf(
                 Locale.ROOT,
-                "load=%s/%s off=%.0f on=%.0f ratio=%.3f q1=%.3f q3=%.3f%n",
+                "load=%s/%s off=%.0f on=%.0f ratio=%.3f error=%.3f%n",
                 name,
                 load,
-                rateOff[pairs / 2],
-                rateOn[pairs / 2],
-                ratio[pairs / 2],
-                ratio[pairs / 4],
-                ratio[pairs * 3 / 4]);
+                meanOff,
+                meanOn,
+                ratio,
+                2 * standardError);
     }
 
     /// Turns of one member.
@@ -162,7 +171,6 @@ final class Cost implements AutoCloseable {
             this.data = new Dataset(KEYS, load.threads());
             var api = load.api(of.target);
             this.call = writer -> writer.put(api);
-            Dataset.fill(of.target, data.writers());
             this.keys =
                     name.startsWith("get")
                             ? new Random(1)

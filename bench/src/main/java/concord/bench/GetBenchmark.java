@@ -80,6 +80,7 @@ public class GetBenchmark {
                 random.ints(MASK + 1, 0, keys)
                         .mapToObj(i -> Key.of(all[i].bytes()))
                         .toArray(Key[]::new);
+        System.gc(); // or the garbage of the puts, between the entries, decides the result
     }
 
     /// Closes and deletes.
