@@ -123,6 +123,8 @@
     <test.jvm.args/>
     <!-- Tests are over before a second compiler or collector has paid for itself. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</test.jvm>
+    <!-- The same holds for the servers that they start. AotCacheIT tests the check of the cache. -->
+    <test.image.jvm>-XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces</test.image.jvm>
     <!-- Slow tests have the tag `long`. -Plong runs only those. -->
     <tests.groups/>
     <tests.excluded>long</tests.excluded>
@@ -466,6 +468,9 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <environmentVariables>
+              <CONCORD_JAVA_OPTS>${test.image.jvm}</CONCORD_JAVA_OPTS>
+            </environmentVariables>
           </configuration>
           <executions>
             <execution>

@@ -59,7 +59,7 @@ final class Server implements AutoCloseable {
         command.add(concord.toAbsolutePath().toString());
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("CONCORD_"));
+        builder.environment().keySet().removeIf(name -> name.matches("CONCORD_(?!JAVA_OPTS$).*"));
         // Concurrent servers must not compete for the metrics port.
         builder.environment().put("CONCORD_METRICS_PORT", "0");
         builder.environment().putAll(environment);

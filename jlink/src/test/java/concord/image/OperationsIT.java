@@ -108,7 +108,8 @@ class OperationsIT {
         assertTrue(steps.size() > 30, steps::toString);
         Path shared = Files.createDirectory(directory.resolve("shared"));
         ShellExample.run(
-                Image.ROOT.toAbsolutePath().resolve("deploy/debian/make-deb")
+                "COMPRESSION=none " // the page installs it eight times
+                        + Image.ROOT.toAbsolutePath().resolve("deploy/debian/make-deb")
                         + " shared/concord.deb",
                 directory);
         try (Machines machines = new Machines(shared, MACHINES)) {

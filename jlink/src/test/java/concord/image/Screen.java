@@ -46,7 +46,7 @@ final class Screen implements AutoCloseable {
                         "-y",
                         "30",
                         "exec env PS1='$ ' sh");
-        shell.environment().keySet().removeIf(name -> name.startsWith("CONCORD_"));
+        shell.environment().keySet().removeIf(name -> name.matches("CONCORD_(?!JAVA_OPTS$).*"));
         shell.environment()
                 .putAll(
                         Map.of(

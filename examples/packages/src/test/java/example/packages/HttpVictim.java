@@ -55,7 +55,7 @@ record HttpVictim(Path data, Path log) implements Victim {
                                 "--data-dir=" + data,
                                 "--snapshot-log-bytes=1MiB")
                         .redirectError(Redirect.appendTo(log.toFile()));
-        server.environment().keySet().removeIf(name -> name.startsWith("CONCORD_"));
+        server.environment().keySet().removeIf(name -> name.matches("CONCORD_(?!JAVA_OPTS$).*"));
         return server.start();
     }
 

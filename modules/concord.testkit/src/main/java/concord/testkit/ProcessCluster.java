@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 /// ```
 ///
 /// Members are named `n1`, `n2` and so on. Each has a data directory with its name and a `.log`
-/// file next to it. Closing the cluster kills the remaining processes.
+/// file next to it. Of this process's `CONCORD_` variables they inherit only `CONCORD_JAVA_OPTS`.
+/// Closing the cluster kills the remaining processes.
 public final class ProcessCluster implements AutoCloseable {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
@@ -106,7 +107,7 @@ public final class ProcessCluster implements AutoCloseable {
                                 .map(each -> each.getKey() + "@127.0.0.1:" + each.getValue().raft)
                                 .collect(Collectors.joining(",")));
         process.command().addAll(options);
-        process.environment().keySet().removeIf(name -> name.startsWith("CONCORD_"));
+        process.environment().keySet().removeIf(name -> name.matches("CONCORD_(?!JAVA_OPTS$).*"));
         process.redirectErrorStream(true);
         process.redirectOutput(
                 ProcessBuilder.Redirect.appendTo(directory.resolve(id + ".log").toFile()));

@@ -50,8 +50,11 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
         builder.environment()
                 .put(
                         "CONCORD_JAVA_OPTS",
-                        "-Xmx%dm -XX:+UseSerialGC --module-path %s"
-                                .formatted(setup.heapMegabytes(), agent));
+                        "%s -Xmx%dm -XX:+UseSerialGC --module-path %s"
+                                .formatted(
+                                        System.getenv().getOrDefault("CONCORD_JAVA_OPTS", ""),
+                                        setup.heapMegabytes(),
+                                        agent));
         return builder.redirectErrorStream(true);
     }
 }
