@@ -24,6 +24,7 @@ class DuplexCallsTest {
 
     private final AtomicInteger serving = new AtomicInteger();
     private volatile boolean endsWithTheRequests;
+    private volatile int shortWaits;
 
     private final Method.Duplex<KeepAliveRequest, KeepAliveResponse> echo =
             (_, requests, answers) -> {
@@ -31,6 +32,9 @@ class DuplexCallsTest {
                 try {
                     while (!(endsWithTheRequests && requests.isFinished())) {
                         requests.await(Duration.ofDays(1));
+                        for (int i = 0; i < shortWaits; i++) {
+                            requests.await(Duration.ofMillis(1));
+                        }
                         requests.drain()
                                 .forEach(_ ->
                                         answers.accept(KeepAliveResponse.getDefaultInstance()));
@@ -77,6 +81,12 @@ class DuplexCallsTest {
             assertEquals("0", client.trailers(1).get("grpc-status"));
             awaitRelease();
         }
+    }
+
+    @Test
+    void by_a_handler_whose_short_waits_follow_a_long_one() throws IOException {
+        shortWaits = 5;
+        by_its_handler();
     }
 
     @Test

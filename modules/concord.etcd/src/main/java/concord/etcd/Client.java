@@ -123,7 +123,17 @@ final class Client {
         EtcdError.NO_LEADER.throwIf(now - leaderSeenNanos > LEADERLESS_MAX_NANOS);
     }
 
-    /// Waits for a stream's next request or signal, and then calls [#check].
+    /// Waits for a stream's next request or signal, and then calls [#check]. May return early.
+    void await(Inbox<?> requests) {
+        if (requiresLeader) {
+            requests.await(CHECK_INTERVAL);
+        } else {
+            requests.await();
+        }
+        check();
+    }
+
+    /// The same with a time limit.
     void await(Inbox<?> requests, Duration atMost) {
         requests.await(
                 requiresLeader && atMost.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : atMost);

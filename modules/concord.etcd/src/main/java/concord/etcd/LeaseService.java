@@ -76,7 +76,7 @@ record LeaseService(Node node) {
     /// A client renews all its leases on one stream. Those that arrive together share a log entry.
     private void keepAlive(Client client, Inbox<LeaseId> requests, Consumer<Message> answers) {
         while (!requests.isFinished()) {
-            client.await(requests, Duration.ofDays(1));
+            client.await(requests);
             List<LeaseId> ids = requests.drain();
             if (ids.size() == 1) {
                 answers.accept(renew(client, ids.getFirst().getID()));

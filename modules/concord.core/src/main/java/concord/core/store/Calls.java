@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param engine replicates the writes
 /// @param limits the limits on their size
-/// @param timer spares blocked writers a timer of their own
+/// @param timer spares blocked callers a timer of their own
 public record Calls(Engine engine, Limits limits, SharedTimer timer) {
 
     /// Calls through an engine, with the limits of the settings.
@@ -58,9 +58,6 @@ public record Calls(Engine engine, Limits limits, SharedTimer timer) {
         var pending = new Pending<>(command, answer, null);
         limits.check(pending);
         engine.propose(pending, timeout.toNanos());
-        if (timeout.toNanos() - (System.nanoTime() - start) > SharedTimer.PERIOD.toNanos()) {
-            timer.await(pending);
-        }
         return await(pending, timeout, start, pending);
     }
 
@@ -100,6 +97,9 @@ public record Calls(Engine engine, Limits limits, SharedTimer timer) {
     /// @param write what was proposed; null when it is a read that waits
     private <T> T await(
             CompletableFuture<T> future, Duration timeout, long start, @Nullable Pending<?> write) {
+        if (timeout.toNanos() - (System.nanoTime() - start) > SharedTimer.PERIOD.toNanos()) {
+            timer.await(future);
+        }
         try {
             long left = timeout.toNanos() - (System.nanoTime() - start);
             return future.get(Math.max(0, left), TimeUnit.NANOSECONDS);

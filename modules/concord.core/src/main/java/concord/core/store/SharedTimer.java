@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// One timer for all blocked writers.
+/// One timer for all blocked callers.
 ///
 /// A timed wait on a virtual thread schedules and cancels a timer task, which costs about as much
-/// as the rest of a put. Writers therefore park without a limit first. The few that are still
+/// as the rest of a put. Callers therefore park without a limit first. The few that are still
 /// parked when this timer fires go on with an ordinary timed wait, so timeouts stay exact.
 public final class SharedTimer {
 
@@ -30,19 +30,23 @@ public final class SharedTimer {
 
     SharedTimer() {}
 
-    /// Waits until the write is done, the thread is interrupted or the timer fires. Returns at once
-    /// if another thread has the slot.
-    void await(Pending<?> write) {
+    /// Waits until the answer arrives, the thread is interrupted or the timer fires. Returns at
+    /// once if another thread has the slot.
+    void await(CompletableFuture<?> answer) {
         Thread thread = Thread.currentThread();
         int slot = (int) (thread.threadId() % SLOTS);
-        if (write.isDone() || !parked.compareAndSet(slot, null, thread)) {
+        if (answer.isDone() || !parked.compareAndSet(slot, null, thread)) {
             return;
         }
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
             schedule();
         }
-        write.unparkWhenDone(thread);
-        while (!write.isDone() && thread.equals(parked.get(slot)) && !thread.isInterrupted()) {
+        if (answer instanceof Pending<?> write) {
+            write.unparkWhenDone(thread); // without an allocation
+        } else {
+            var _ = answer.whenComplete((_, _) -> LockSupport.unpark(thread));
+        }
+        while (!answer.isDone() && thread.equals(parked.get(slot)) && !thread.isInterrupted()) {
             LockSupport.park(this);
         }
         parked.compareAndSet(slot, thread, null);
@@ -52,13 +56,13 @@ public final class SharedTimer {
         try {
             later.execute(this::fire);
         } catch (RuntimeException | Error e) {
-            fire(); // other writers rely on it
+            fire(); // other callers rely on it
             throw e;
         }
     }
 
     private void fire() {
-        scheduled.set(false); // first, so that a writer that the loop misses schedules the next run
+        scheduled.set(false); // first, so that a caller that the loop misses schedules the next run
         for (int slot = 0; slot < SLOTS; slot++) {
             if (parked.get(slot) != null) {
                 LockSupport.unpark(parked.getAndSet(slot, null));

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Coalesces the writes of all calls on a connection. A sender thread writes everything that
@@ -30,10 +31,12 @@ final class CoalescingWriter implements WholeWriter {
     }
 
     private static final int FIRST_BYTES = 4 << 10;
+    private static final int WORTH_SENDING_BYTES = 4 << 10;
     private static final long CLOSE_MILLIS = 1_000;
 
     private final DataWriter socket;
     private final Inspector inspector;
+    private final BooleanSupplier expectsMore;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
     private final Condition room = lock.newCondition();
@@ -52,7 +55,9 @@ final class CoalescingWriter implements WholeWriter {
 
     /// @param socket receives the writes sequentially
     /// @param inspector inspects every write
-    CoalescingWriter(DataWriter socket, Inspector inspector) {
+    /// @param expectsMore whether calls are open that may write soon
+    CoalescingWriter(DataWriter socket, Inspector inspector, BooleanSupplier expectsMore) {
+        this.expectsMore = expectsMore;
         this.socket = socket;
         this.inspector = inspector;
     }
@@ -82,6 +87,9 @@ final class CoalescingWriter implements WholeWriter {
                 waiting = true;
                 work.await();
             }
+            if (length < WORTH_SENDING_BYTES && expectsMore.getAsBoolean()) {
+                letOthersWrite();
+            }
             byte[] taken = gathered;
             gathered = sending.length > ROOM_BYTES ? new byte[FIRST_BYTES] : sending;
             sending = taken;
@@ -91,6 +99,18 @@ final class CoalescingWriter implements WholeWriter {
             return bytes;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// The scheduler runs this thread right after the call that woke it, ahead of the other calls
+    /// that the same log entry has woken. Without yielding, each would get a packet of its own.
+    @SuppressWarnings("ThreadPriorityCheck") // affects only the size of packets
+    private void letOthersWrite() {
+        lock.unlock();
+        try {
+            Thread.yield();
+        } finally {
+            lock.lock();
         }
     }
 

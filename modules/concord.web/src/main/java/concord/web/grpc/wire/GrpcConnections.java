@@ -113,7 +113,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
     @Override
     public ServerConnection connection(ConnectionContext context) {
         var streams = new Streams();
-        var writes = new CoalescingWriter(context.dataWriter(), streams::sent);
+        var writes =
+                new CoalescingWriter(
+                        context.dataWriter(), streams::sent, () -> !streams.areAnswered());
         var frames = new ReceivedFrames(context.dataReader(), writes, streams, headersMaxBytes);
         ConnectionContext wrapped =
                 new WrappedContext(

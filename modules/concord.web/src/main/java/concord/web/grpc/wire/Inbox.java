@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -28,6 +29,11 @@ public final class Inbox<Q> implements AutoCloseable {
     private final Semaphore signalled = new Semaphore(0);
     private long bytes;
     private boolean finished;
+
+    /// The timer of [#await(Duration)], and when it fires. Only the handler's thread uses them.
+    private CompletableFuture<Void> alarm = CompletableFuture.completedFuture(null);
+
+    private long alarmNanos;
 
     Inbox(Call call, Function<byte[], Q> parser) {
         this.call = call;
@@ -70,19 +76,35 @@ public final class Inbox<Q> implements AutoCloseable {
         return finished && requests.isEmpty();
     }
 
-    /// Ends the current or the next [#await]. Thread-safe.
+    /// Ends the current or the next [#await()]. Thread-safe.
     public void signal() {
         if (signalled.availablePermits() == 0) {
             signalled.release();
         }
     }
 
-    /// Waits for a request, a signal or the timeout.
+    /// Waits as [#await()] does, but no longer than the timeout. It may return sooner: a busy
+    /// stream keeps one timer for many waits, because setting a timer costs as much as sending an
+    /// event.
+    public void await(Duration timeout) {
+        long due = System.nanoTime() + timeout.toNanos();
+        if (alarm.isDone() || due - alarmNanos < 0) {
+            alarm.cancel(false);
+            alarm = new CompletableFuture<>();
+            alarmNanos = due;
+            var _ =
+                    alarm.completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS)
+                            .thenRun(this::signal);
+        }
+        await();
+    }
+
+    /// Waits for a request or a signal.
     ///
     /// @throws RefusalException if the call was aborted
-    public void await(Duration timeout) {
+    public void await() {
         try {
-            var _ = signalled.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            signalled.acquire();
         } catch (InterruptedException e) {
             call.cancel();
         }
@@ -91,6 +113,7 @@ public final class Inbox<Q> implements AutoCloseable {
 
     @Override
     public void close() {
+        alarm.cancel(false);
         room.close();
     }
 }

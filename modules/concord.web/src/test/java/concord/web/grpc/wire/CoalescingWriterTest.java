@@ -54,7 +54,8 @@ class CoalescingWriterTest {
     }
 
     private final Socket socket = new Socket();
-    private final CoalescingWriter writes = new CoalescingWriter(socket, (_, _, _) -> {});
+    private final CoalescingWriter writes =
+            new CoalescingWriter(socket, (_, _, _) -> {}, () -> true);
 
     private static BufferData text(String text) {
         return BufferData.create(text.getBytes(StandardCharsets.US_ASCII));
