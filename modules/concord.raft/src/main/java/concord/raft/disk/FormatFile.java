@@ -72,7 +72,7 @@ final class FormatFile {
         return value;
     }
 
-    /// A number, or 0 if there is none.
+    /// A number, or 0 if it is absent.
     long number(String name) throws IOException {
         return DataDirectory.read(path, text -> Long.valueOf(parse(text).getOrDefault(name, "0")))
                 .orElse(0L);

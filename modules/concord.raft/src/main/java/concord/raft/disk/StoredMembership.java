@@ -114,14 +114,14 @@ public final class StoredMembership {
             members.getAllPeers().forEach(Peer::of); // checks names and addresses
             return Optional.of(members);
         } catch (IOException | RuntimeException e) {
-            throw new ConcordException.OpenFailed(
-                    "the file "
-                            + file
-                            + ", which stores the cluster's membership, cannot be read ("
-                            + e.getMessage()
-                            + "). Nothing was changed. Check the disk. "
-                            + RepairAdvice.REBUILD,
-                    e);
+            var refusal =
+                    RepairAdvice.damaged(
+                            file,
+                            "the cluster's members cannot be read from it ("
+                                    + e.getMessage()
+                                    + ")");
+            refusal.addSuppressed(e);
+            throw refusal;
         }
     }
 

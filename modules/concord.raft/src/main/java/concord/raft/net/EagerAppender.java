@@ -201,15 +201,15 @@ final class EagerAppender extends GrpcLogAppender {
             getLeaderState().restart(this); // stops this appender, as the member is gone
             return null;
         }
-        boolean hasEnough = sendsOnlyHeartbeats();
+        boolean withholdsEntries = sendsOnlyHeartbeats();
         if (inFlight.isStuck(System.nanoTime())) {
             reconnect();
         }
-        if (hasEnough && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
+        if (withholdsEntries && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
             return null;
         }
         AppendEntriesRequestProto request =
-                super.newAppendEntriesRequest(callId, heartbeat || hasEnough);
+                super.newAppendEntriesRequest(callId, heartbeat || withholdsEntries);
         if (request != null) {
             told = request.getLeaderCommit();
             toldNanos = System.nanoTime();
