@@ -43,14 +43,6 @@ scratch() {
 }
 finish() { :; }
 
-# extract GITHUB_REPOSITORY REVISION DIRECTORY [PATH]...
-extract() {
-    local git=$work/git/${1#*/}
-    [ -d "$git" ] || git clone --quiet --bare "https://github.com/$1" "$git"
-    mkdir -p "$3"
-    git -C "$git" archive "$2" "${@:4}" | tar x -C "$3"
-}
-
 # Repeats a command until it succeeds.
 await() {
     local deadline=$((SECONDS + 120))

@@ -16,6 +16,17 @@ copy_sources() {
     cd "$tree"
 }
 
+# Uses package lists of its own, so that it needs neither root nor deb-src entries.
+download_source_package() (
+    mkdir -p "$out"/apt/{lists,archives}/partial
+    cd "$out/apt"
+    apt-get indextargets --format 'deb-src $(REPO_URI) $(RELEASE) main' 'Origin: Debian' | sort -u >sources.list
+    apt=(apt-get -qq -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=-
+        -o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD" -o "APT::Sandbox::User=$(id -un)")
+    "${apt[@]}" update && "${apt[@]}" source --download-only etcd ||
+        fail "cannot download Debian's source package of etcd. Run apt-get update, or set ETCD_BENCHMARK"
+)
+
 # redirect SIGNATURE STATEMENTS: makes a function of etcd's test cluster call examined.go.
 redirect() {
     grep -q "^func $1" integration/cluster.go || fail "integration/cluster.go has no $1; these are not the sources of etcd 3.4"
@@ -43,11 +54,8 @@ case ${1:-} in
     benchmark)
         [ ! -x "$out/benchmark" ] || exit 0
         copy_sources
-        # Debian leaves the benchmark out. txn-mixed comes from 3.6, with the import paths of 3.4.
-        extract etcd-io/etcd v3.4.23 . tools/benchmark
-        extract etcd-io/etcd v3.6.0 . tools/benchmark/cmd/txn_mixed.go
-        sed -i 's|etcd/client/v3|etcd/clientv3|; s|pkg/v3/|pkg/|; s|github.com/cheggaaa/pb/v3|gopkg.in/cheggaaa/pb.v1|' \
-            tools/benchmark/cmd/txn_mixed.go
+        download_source_package # the installed sources lack the benchmark
+        tar -xf "$out"/apt/etcd_*.orig.tar.gz --strip-components=1 --wildcards '*/tools/benchmark'
         go build -o "$out/benchmark" ./tools/benchmark
         ;;
     *) usage ;;

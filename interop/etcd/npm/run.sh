@@ -3,11 +3,9 @@
 set -euo pipefail
 . "$(dirname "$0")/../common.sh"
 need npm npm
-if [ ! -d "$work/npm/lib" ]; then
-    extract microsoft/etcd3 e74db2a81c68006feb770c1c21dbed5af46fdf40 "$work/npm"
-    (cd "$work/npm" && npm ci --ignore-scripts --no-audit --no-fund --silent && npx tsc)
-fi
-cd "$work/npm"
+[ -d "${1:-}/lib/test" ] || fail "give the directory of etcd3 1.1.2 with its compiled tests (lib/test)"
+cd "$1"
+shift
 # TLS and password hashing need the optimizing compiler to stay within the time limits of these tests.
 export CONCORD_JAVA_OPTS=${CONCORD_JAVA_OPTS:-}
 scratch

@@ -1,8 +1,0 @@
-package org.testcontainers.containers;
-
-/** A placeholder: all members are on loopback. */
-public interface Network {
-    static Network newNetwork() {
-        return new Network() {};
-    }
-}
