@@ -76,8 +76,9 @@ def grpc(run):
 
 @section("curl", "etcd", "go", image=True)
 def etcd(run):
-    loads = {load: f"`{load}`" for load in ("put", "range", "txn-mixed", "lease-keepalive", "watch-latency")}
-    targets = {"concord": "Concord", "etcd": etcd_version()}
+    loads = {load: f"`{load}`" for load in ("put", "range", "txn-mixed", "txn-put", "lease-keepalive",
+                                           "watch-latency")}
+    targets = {"concord": "Concord", "etcd": etcd_version(), "limit": "limit of the benchmark"}
     clients, seconds, parts = run.size(1000), run.each_round(2), []
     for members, label, warmup in ((1, "One member", 3), (3, "Three members", 7)):
         warmup = math.ceil(run.once(warmup))
