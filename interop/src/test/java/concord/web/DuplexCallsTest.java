@@ -75,6 +75,10 @@ class DuplexCallsTest {
 
     @Test
     void by_its_handler() throws IOException {
+        assertEndedByHandler();
+    }
+
+    private void assertEndedByHandler() throws IOException {
         endsWithTheRequests = true;
         try (FrameClient client = connect()) {
             exchange(client, 1, FrameClient.END_STREAM);
@@ -86,7 +90,7 @@ class DuplexCallsTest {
     @Test
     void by_a_handler_whose_short_waits_follow_a_long_one() throws IOException {
         shortWaits = 5;
-        by_its_handler();
+        assertEndedByHandler();
     }
 
     @Test
