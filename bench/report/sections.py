@@ -76,13 +76,12 @@ def grpc(run):
 
 @section("curl", "etcd", "go", image=True)
 def etcd(run):
-    loads = {load: f"`{load}`" for load in ("put", "range", "txn-mixed", "txn-put", "lease-keepalive",
-                                           "watch-latency")}
     targets = {"concord": "Concord", "etcd": etcd_version(), "limit": "limit of the benchmark"}
     clients, seconds, parts = run.size(1000), run.each_round(2), []
     for members, label, warmup in ((1, "One member", 3), (3, "Three members", 7)):
         warmup = math.ceil(run.once(warmup))
         out = run("etcd", members, run.rounds, seconds, warmup, clients)
+        loads = {row["load"]: f"`{row['load']}`" for row in out.rows}  # They depend on the benchmark's version.
         parts += [f"{label}, after Concord has warmed up for {warmup} s on each load:", comparison(out, loads, targets)]
     return "\n\n".join([*parts, f"{count(clients)} clients. {rounds(run)} of about {seconds:g} s."])
 
