@@ -112,7 +112,7 @@ public final class StoreMachine implements Machine {
             }
             Version version = chain.aliveAt(now.counts.revision, now.time);
             if (version != null) {
-                return version.entry(chain.key());
+                return version.entry(key);
             }
             // The version may have been compacted concurrently, but then a newer state is
             // published.
