@@ -91,7 +91,8 @@ final class Period {
         awaitService();
         Waiting.pass(CALM);
         workload.stopAsking();
-        return check(workload, from.get());
+        return check(
+                workload, from.get(), faults.stream().anyMatch(it -> it.kind().overrunsHistory()));
     }
 
     private void inject(List<Fault> faults) {
@@ -179,7 +180,7 @@ final class Period {
                         .formatted((open - healed) / 1_000_000, took.toMillis()));
     }
 
-    private Optional<Legacy> check(Workload workload, long from) {
+    private Optional<Legacy> check(Workload workload, long from, boolean mayCompact) {
         awaitDeaths();
         Optional<Long> upTo = marker("end");
         if (upTo.isEmpty()) {
@@ -191,6 +192,10 @@ final class Period {
             report.anomaly("a watch did not reach revision " + end);
         }
         List<Stream> streams = workload.stopWatching();
+        streams.stream()
+                .filter(Stream::isCompacted)
+                .map(it -> it.name() + " was told that its next revision is compacted")
+                .forEach(mayCompact ? report::event : report::anomaly);
         List<Recorded> calls = recording.calls();
         Optional<Map<String, Entry>> last = readBack();
         int histories = 0;

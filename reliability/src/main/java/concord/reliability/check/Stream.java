@@ -8,7 +8,8 @@ import java.util.Map;
 /// @param name the watcher
 /// @param steps one per revision
 /// @param faults the violations noticed while receiving
-public record Stream(String name, List<Step> steps, List<String> faults) {
+/// @param isCompacted whether it ended early, told that its next revision was compacted
+public record Stream(String name, List<Step> steps, List<String> faults, boolean isCompacted) {
 
     /// The changes of one revision.
     ///
@@ -33,5 +34,13 @@ public record Stream(String name, List<Step> steps, List<String> faults) {
     public Stream {
         steps = List.copyOf(steps);
         faults = List.copyOf(faults);
+    }
+
+    /// Returns the revision up to which it must be complete, if the watches ran until `end`.
+    long completeTo(long end) {
+        if (!isCompacted) {
+            return end;
+        }
+        return steps.isEmpty() ? 0 : Math.min(end, steps.getLast().revision());
     }
 }

@@ -28,8 +28,9 @@ public final class Streams {
 
     /// Checks all streams.
     ///
+    /// @param streams begins with one that is not compacted
     /// @param mortals the TTL keys, which every stream must include
-    /// @param upTo a revision that every stream has reached
+    /// @param upTo a revision that every stream has reached, unless it is compacted
     /// @param last the final state
     /// @return the violations
     public static List<String> check(
@@ -39,7 +40,7 @@ public final class Streams {
             Map<String, Entry> last,
             long upTo) {
         Streams check = new Streams(calls, last);
-        Map<Long, Map<String, Change>> first = new TreeMap<>();
+        var first = new TreeMap<Long, Map<String, Change>>();
         for (Stream stream : streams) {
             check.faults.addAll(stream.faults());
             check.ordered(stream);
@@ -50,7 +51,8 @@ public final class Streams {
             if (stream.name().equals(streams.getFirst().name())) {
                 first.putAll(steps);
             } else {
-                check.same(streams.getFirst().name(), first, stream.name(), steps);
+                var expected = first.headMap(stream.completeTo(upTo), true);
+                check.same(streams.getFirst().name(), expected, stream.name(), steps);
             }
         }
         check.complete(first);

@@ -120,7 +120,8 @@ final class EtcdMessages {
     /// Splits a response by revision, in the order received.
     static List<ObjectNode> answers(WatchResponse response) {
         if (response.getCanceled()) {
-            return List.of(error("CANCELED", response.toString()));
+            String code = response.getCompactRevision() > 0 ? "COMPACTED" : "CANCELED";
+            return List.of(error(code, response.toString()));
         }
         List<ObjectNode> answers = new ArrayList<>();
         for (WatchEvent event : response.getEventsList()) {

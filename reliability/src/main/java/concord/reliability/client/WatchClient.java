@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /// A client that watches a prefix. On failure, and sometimes at random, it switches to another
-/// member and resumes after the last revision received.
+/// member and resumes after the last revision received. It ends if that is compacted.
 final class WatchClient implements Runnable {
 
     private static final int PATIENCE_MILLIS = 3_000;
@@ -32,6 +32,7 @@ final class WatchClient implements Runnable {
     private final List<Step> steps = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private volatile long heardTo;
+    private volatile boolean isCompacted;
     private volatile boolean stopped;
 
     /// @param from the revision to begin with
@@ -56,19 +57,19 @@ final class WatchClient implements Runnable {
         stopped = true;
     }
 
-    /// Returns the last revision received.
-    long heardTo() {
-        return heardTo;
+    /// Whether it has received this revision, or never will.
+    boolean isDoneWith(long revision) {
+        return heardTo >= revision || isCompacted;
     }
 
     /// Returns the events received. Call it after the client has stopped.
     Stream stream() {
-        return new Stream(name, steps, faults);
+        return new Stream(name, steps, faults, isCompacted);
     }
 
     @Override
     public void run() {
-        while (!stopped) {
+        while (!stopped && !isCompacted) {
             Machine machine = machines.get(random.nextInt(machines.size()));
             try (Link link = protocol.connect(machine, PATIENCE_MILLIS)) {
                 follow(machine, link.watch(prefix, heardTo + 1));
@@ -86,7 +87,8 @@ final class WatchClient implements Runnable {
             if (!Connection.isOk(line)) {
                 String code = line.path("code").asText();
                 tally.count(protocol.label("watch"), code.toLowerCase(Locale.ROOT));
-                if (!mayHappen(code)) {
+                isCompacted = code.equals("COMPACTED");
+                if (!isCompacted && !mayHappen(code)) {
                     faults.add(machine.name() + " ended a watch: " + line);
                 }
                 return;

@@ -5,6 +5,7 @@ import concord.reliability.check.Stream;
 import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGenerator.SplittableGenerator;
@@ -89,18 +90,21 @@ public final class Workload {
         join(asking);
     }
 
-    /// Whether every watch has reached this revision.
+    /// Whether every watch has reached this revision, or was told that it is too far behind.
     public boolean heard(long revision) {
-        return followers.stream().allMatch(follower -> follower.heardTo() >= revision);
+        return followers.stream().allMatch(follower -> follower.isDoneWith(revision));
     }
 
     /// Stops the watches.
     ///
-    /// @return the events they received
+    /// @return the events they received, the compacted streams last
     public List<Stream> stopWatching() {
         followers.forEach(WatchClient::stop);
         join(watching);
-        return followers.stream().map(WatchClient::stream).toList();
+        return followers.stream()
+                .map(WatchClient::stream)
+                .sorted(Comparator.comparing(Stream::isCompacted))
+                .toList();
     }
 
     private static void join(List<Thread> threads) {

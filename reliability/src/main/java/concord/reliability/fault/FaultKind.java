@@ -49,6 +49,12 @@ public enum FaultKind {
         return compareTo(SLOW) >= 0 && this != BUILD;
     }
 
+    /// Whether it replaces or deletes more data than the history retains, so that a watch that
+    /// reconnects meanwhile may find its revision compacted.
+    public boolean overrunsHistory() {
+        return this == HEAP || this == FULL;
+    }
+
     /// Returns the name used on the command line and in reports.
     @Override
     public String toString() {

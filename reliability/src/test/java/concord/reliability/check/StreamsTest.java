@@ -15,7 +15,7 @@ class StreamsTest {
     private static final Mortal UNANSWERED = new Mortal("n", "2", 1_000, 1, Long.MAX_VALUE, 0);
 
     private static List<String> faults(Step... steps) {
-        Stream stream = new Stream("w0", List.of(steps), List.of());
+        Stream stream = new Stream("w0", List.of(steps), List.of(), false);
         return Streams.check(
                 List.of(stream), List.of(), List.of(ANSWERED, UNANSWERED), Map.of(), 9);
     }
@@ -40,5 +40,20 @@ class StreamsTest {
         Step end = step(5, "EXPIRE", "m", Cells.ABSENT);
         Step late = step(6, "PUT", "n", "2");
         assertEquals(List.of(), faults(put, end, late, step(7, "EXPIRE", "n", Cells.ABSENT)));
+    }
+
+    @Test
+    void a_stream_may_end_early_only_if_it_is_compacted_and_never_has_a_gap() {
+        Step put = step(4, "PUT", "m", "1");
+        Step delete = step(5, "DELETE", "m", Cells.ABSENT);
+        Stream whole = new Stream("w0", List.of(put, delete), List.of(), false);
+        assertEquals(0, differences(whole, new Stream("w1", List.of(), List.of(), true)));
+        assertEquals(0, differences(whole, new Stream("w1", List.of(put), List.of(), true)));
+        assertEquals(1, differences(whole, new Stream("w1", List.of(put), List.of(), false)));
+        assertEquals(1, differences(whole, new Stream("w1", List.of(delete), List.of(), true)));
+    }
+
+    private static int differences(Stream... streams) {
+        return Streams.check(List.of(streams), List.of(), List.of(), Map.of(), 9).size();
     }
 }
