@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// A log appender that propagates the commit index promptly. Ratis sends it only with the next
 /// entry or heartbeat, which would delay readers, writers and watchers on the follower.
 ///
-/// A follower that has forwarded a client request is notified at once. Others are notified after a
-/// short idle time: in a stream of entries each one carries the commit of the previous one, and
-/// separate notifications would double the number of messages.
+/// A follower that has forwarded a client request is always notified at once. So are the others,
+/// but at most every 10 ms: in a stream of entries each one carries the commit of the previous one,
+/// and separate notifications would double the number of messages.
 ///
 /// Ratis considers an append lost after a fixed time, and sends no heartbeats while it waits for a
 /// congested link. A large entry on a slow link would cause an election and be resent behind
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// are sent, on their own connection. See [InFlightAppends].
 final class EagerAppender extends GrpcLogAppender {
 
-    private static final long COMMIT_DELAY_NANOS = 10_000_000;
+    private static final long NOTIFY_INTERVAL_NANOS = 10_000_000;
 
     /// The minimum age of a connection before it may be replaced.
     private static final long CONNECTION_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,7 +45,7 @@ final class EagerAppender extends GrpcLogAppender {
     private volatile boolean isSendingSnapshot;
     private volatile boolean isSnapshotWithheld;
     private volatile long told = -1;
-    private volatile long toldNanos = System.nanoTime();
+    private volatile long notifiedNanos = System.nanoTime();
 
     EagerAppender(
             RaftServer.Division server,
@@ -169,7 +169,7 @@ final class EagerAppender extends GrpcLogAppender {
         if (followers.isWaiting(getFollowerId().toString())) {
             return 0;
         }
-        long left = COMMIT_DELAY_NANOS - (System.nanoTime() - toldNanos);
+        long left = NOTIFY_INTERVAL_NANOS - (System.nanoTime() - notifiedNanos);
         return left <= 0 ? 0 : 1 + TimeUnit.NANOSECONDS.toMillis(left);
     }
 
@@ -211,13 +211,14 @@ final class EagerAppender extends GrpcLogAppender {
         AppendEntriesRequestProto request =
                 super.newAppendEntriesRequest(callId, heartbeat || withholdsEntries);
         if (request != null) {
-            told = request.getLeaderCommit();
-            toldNanos = System.nanoTime();
             int entries = request.getEntriesCount();
             if (entries > 0) {
                 long last = request.getEntries(entries - 1).getIndex();
-                inFlight.add(last, request.getSerializedSize(), toldNanos);
+                inFlight.add(last, request.getSerializedSize(), System.nanoTime());
+            } else if (request.getLeaderCommit() > told) {
+                notifiedNanos = System.nanoTime();
             }
+            told = request.getLeaderCommit();
         }
         return request;
     }
