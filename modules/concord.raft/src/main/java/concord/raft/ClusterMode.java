@@ -422,6 +422,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         formation.close();
         router.close();
         maintenance.close();
+        barrier.close();
         links.close();
         raft.close();
         discovery.close();

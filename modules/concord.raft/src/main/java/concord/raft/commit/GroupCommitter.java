@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// once, so a single caller never waits. Otherwise the batch grows until it is full or as large as
 /// everything in flight; at most [#MAX_IN_FLIGHT] batches are in flight. Callers often write again
 /// right after a reply, so the next batch lingers for a fraction of a round until as many have
-/// returned. This keeps a group of callers from splitting into halves that each pay a round.
-/// Pending data is bounded: beyond the limit, callers block or are rejected.
+/// returned. This keeps a group of callers from splitting into halves that each pay a round. A
+/// saturated member lingers longer ([Pacing]). Pending data is bounded: beyond the limit, callers
+/// block or are rejected.
 ///
 /// A [Connection] carries batches to the current leader. A batch stays in flight until it is
 /// applied locally. If the connection fails, all in-flight batches are resent on the next one, in
@@ -330,9 +331,13 @@ public final class GroupCommitter {
             land(batch);
             if (inFlight.isEmpty() && batch.proposals().size() > 1) {
                 long round = batch.waited(System.nanoTime());
-                gather(
-                        batch.proposals().size(),
-                        Math.min(round / ROUND_PER_GATHERING, GATHERING_MAX_NANOS));
+                int answered = batch.proposals().size();
+                int wanted = Pacing.wanted(answered + backlog.openCount());
+                gather(answered, Math.min(round / ROUND_PER_GATHERING, GATHERING_MAX_NANOS));
+                // The round of a standalone member is too cheap to be worth more.
+                if (lacks(wanted) && !(connection instanceof DirectConnection)) {
+                    pace(wanted);
+                }
             }
         } finally {
             lock.unlock();
@@ -345,16 +350,35 @@ public final class GroupCommitter {
         long left = nanos;
         expected = callers;
         try {
-            while (backlog.openCount() < expected
-                    && !backlog.hasSealed()
-                    && inFlight.isEmpty()
-                    && left > 0) {
+            while (lacks(callers) && left > 0) {
                 left = gathered.awaitNanos(left);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             expected = 0;
+        }
+    }
+
+    /// Lingers while the processors are busy. Releases the lock meanwhile.
+    private void pace(int wanted) {
+        expected = wanted;
+        lock.unlock();
+        try {
+            Pacing.SYSTEM.hold(wanted, () -> lacks(wanted));
+        } finally {
+            lock.lock();
+            expected = 0;
+        }
+    }
+
+    /// Whether nothing is being sent, and the open batch has fewer proposals than this.
+    private boolean lacks(int callers) {
+        lock.lock();
+        try {
+            return backlog.openCount() < callers && !backlog.hasSealed() && inFlight.isEmpty();
+        } finally {
+            lock.unlock();
         }
     }
 

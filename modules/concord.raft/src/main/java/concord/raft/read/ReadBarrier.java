@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /// Delays reads until the local state satisfies their consistency level, on any member.
@@ -27,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// A leader that has not applied an entry of its own term does not know the commit index yet, and
 /// serves no read index. Followers ask the leader. Concurrent reads share rounds.
-public final class ReadBarrier {
+public final class ReadBarrier implements AutoCloseable {
 
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
     private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -61,10 +64,23 @@ public final class ReadBarrier {
     private final AppliedIndex applied;
     private final Executor completer;
     private final Duration limit;
+
+    /// Not the completer, where a slow caller would stall the rounds of followers too. After the
+    /// close a round begins at once, so that its callers get their failure.
+    private final ExecutorService pacer =
+            new ThreadPoolExecutor(
+                    1,
+                    1,
+                    0,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    Thread.ofPlatform().daemon().name("concord-pace").factory(),
+                    (round, _) -> round.run());
+
     private final RequestCoalescer<Long> leaderRounds =
-            new RequestCoalescer<>(() -> ask(Consistency.LEADER));
+            new RequestCoalescer<>(() -> ask(Consistency.LEADER), pacer);
     private final RequestCoalescer<Long> strongRounds =
-            new RequestCoalescer<>(() -> ask(Consistency.STRONG));
+            new RequestCoalescer<>(() -> ask(Consistency.STRONG), pacer);
 
     /// @param completer runs the callers' continuations
     /// @param limit the timeout of one request
@@ -182,6 +198,11 @@ public final class ReadBarrier {
                             });
         }
         return count.done;
+    }
+
+    @Override
+    public void close() {
+        pacer.shutdown();
     }
 
     private static final class Count {

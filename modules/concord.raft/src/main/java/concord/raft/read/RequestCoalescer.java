@@ -1,6 +1,8 @@
 package concord.raft.read;
 
+import concord.raft.commit.Pacing;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,51 +13,87 @@ import org.jspecify.annotations.Nullable;
 final class RequestCoalescer<T> {
 
     private final Supplier<CompletableFuture<T>> question;
+    private final Executor pacer;
     private @Nullable CompletableFuture<T> next;
     private boolean asking;
 
+    /// The number of callers in the next round, and the number that it is held for.
+    private int joined;
+
+    private int wanted;
+
     /// @param question sends the request; its future must eventually complete
-    RequestCoalescer(Supplier<CompletableFuture<T>> question) {
+    /// @param pacer is occupied while [Pacing] holds a round
+    RequestCoalescer(Supplier<CompletableFuture<T>> question, Executor pacer) {
         this.question = question;
+        this.pacer = pacer;
     }
 
     /// The result of a round that begins after this call.
     CompletableFuture<T> join() {
-        CompletableFuture<T> joined;
+        CompletableFuture<T> round;
         synchronized (this) {
             if (next == null) {
                 next = new CompletableFuture<>();
             }
-            joined = next;
-            if (asking) {
-                return joined;
+            round = next;
+            if (++joined < wanted || asking) {
+                return round;
             }
-            asking = true;
         }
-        ask();
-        return joined;
+        askIfDue();
+        return round;
     }
 
-    private void ask() {
+    private void askIfDue() {
         CompletableFuture<T> current;
+        int callers;
         synchronized (this) {
-            if (next == null) {
-                asking = false;
+            if (next == null || asking || joined < wanted) {
                 return;
             }
             current = next;
+            callers = joined;
             next = null;
+            joined = 0;
+            wanted = 0;
+            asking = true;
         }
         var _ =
                 question.get()
                         .whenComplete((answer, failure) -> {
                             // The next round need not wait for this round's continuations.
-                            ask();
+                            ended(callers);
                             if (failure == null) {
                                 current.complete(answer);
                             } else {
                                 current.completeExceptionally(failure);
                             }
                         });
+    }
+
+    private void ended(int answered) {
+        int heldFor;
+        synchronized (this) {
+            asking = false;
+            wanted = Pacing.wanted(answered + joined);
+            heldFor = wanted;
+        }
+        askIfDue();
+        if (isHeld()) {
+            pacer.execute(() -> {
+                Pacing.SYSTEM.hold(heldFor, this::isHeld);
+                release();
+                askIfDue();
+            });
+        }
+    }
+
+    private synchronized boolean isHeld() {
+        return wanted > 0;
+    }
+
+    private synchronized void release() {
+        wanted = 0;
     }
 }

@@ -13,12 +13,15 @@ import org.junit.jupiter.api.Test;
 class RequestCoalescerTest {
 
     private final List<CompletableFuture<Long>> asked = new ArrayList<>();
+    private final List<Runnable> paced = new ArrayList<>();
     private final RequestCoalescer<Long> rounds =
-            new RequestCoalescer<>(() -> {
-                CompletableFuture<Long> question = new CompletableFuture<>();
-                asked.add(question);
-                return question;
-            });
+            new RequestCoalescer<>(
+                    () -> {
+                        CompletableFuture<Long> question = new CompletableFuture<>();
+                        asked.add(question);
+                        return question;
+                    },
+                    paced::add);
 
     @Test
     void nobodyJoinsARoundThatHasBegun() {
@@ -41,9 +44,32 @@ class RequestCoalescerTest {
             crowd.add(rounds.join());
         }
         asked.get(0).complete(1L);
+        paced.removeFirst().run();
         asked.get(1).complete(2L);
         assertTrue(crowd.stream().allMatch(each -> each.join() == 2));
+        paced.removeFirst().run();
         assertEquals(2, asked.size());
+
+        var _ = rounds.join();
+        assertEquals(3, asked.size());
+    }
+
+    @Test
+    void theLastCallerToReturnBeginsAHeldRoundWithoutThePacer() {
+        for (int i = 0; i < 10; i++) {
+            var _ = rounds.join();
+        }
+        asked.get(0).complete(1L);
+        assertEquals(1, asked.size());
+        CompletableFuture<Long> returned = rounds.join();
+        assertEquals(2, asked.size());
+
+        CompletableFuture<Long> late = rounds.join();
+        paced.removeFirst().run();
+        assertEquals(2, asked.size());
+        asked.get(1).complete(2L);
+        assertEquals(2, returned.join());
+        assertFalse(late.isDone());
     }
 
     @Test
