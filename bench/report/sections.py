@@ -78,7 +78,7 @@ def grpc(run):
 def etcd(run):
     targets = {"concord": "Concord", "etcd": etcd_version(), "limit": "limit of the benchmark"}
     clients, seconds, parts = run.size(1000), run.each_round(2), []
-    for members, label, warmup in ((1, "One member", 3), (3, "Three members", 7)):
+    for members, label, warmup in ((1, "One member", 3), (3, "Three members", 14)):
         warmup = math.ceil(run.once(warmup))
         out = run("etcd", members, run.rounds, seconds, warmup, clients)
         loads = {row["load"]: f"`{row['load']}`" for row in out.rows}  # They depend on the benchmark's version.
