@@ -19,13 +19,14 @@ import java.util.function.Function;
 /// | 3 | tokens and roles |
 /// | 4 | the restore of a backup |
 /// | 5 | range deletes and compares, nested transactions, amends, chosen lease ids, attributes |
+/// | 6 | writes that name the rights they rest on, new histories, bounds on the work of a command |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
 public final class Codec {
 
     /// The newest format that is read, and written where all members read it.
-    public static final int FORMAT = 5;
+    public static final int FORMAT = 6;
 
     /// The oldest format that is read.
     public static final int OLDEST_FORMAT = 1;

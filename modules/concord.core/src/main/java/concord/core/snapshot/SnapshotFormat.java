@@ -26,6 +26,7 @@ import java.util.List;
 /// | 4 | 0.1.0 | tokens and roles |
 /// | 5 | 0.1.0 | a restore in progress |
 /// | 6 | 0.1.0 | attributes, negative lease ids |
+/// | 7 | 0.2.0 | nothing; it pairs with command format 6 |
 ///
 /// Sections that an older format lacks are read as empty.
 ///
@@ -34,14 +35,14 @@ import java.util.List;
 /// encoding changes.
 public final class SnapshotFormat {
 
-    public static final int VERSION = 6;
+    public static final int VERSION = 7;
 
     private static final int OLDEST_VERSION = 2;
 
     private static final int AHEAD_OF_COMMANDS = 1;
 
     /// The number of sections in each format, oldest first.
-    private static final int[] PARTS = {5, 6, 7, 8, 9};
+    private static final int[] PARTS = {5, 6, 7, 8, 9, 9};
 
     private static final byte[] MAGIC = "CONCORD\n".getBytes(StandardCharsets.US_ASCII);
 
