@@ -54,6 +54,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                 }
             }
         }
+        // The last process may have renamed a snapshot without syncing, and the log is purged next.
+        DataDirectory.force(directory);
     }
 
     private static boolean isOrphanedChecksum(Path file) {

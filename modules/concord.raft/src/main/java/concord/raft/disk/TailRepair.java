@@ -5,10 +5,11 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.raft.disk.SegmentScan.Finding;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Optional;
 
 /// Repairs the log after a crash, before Ratis reads it.
@@ -17,11 +18,18 @@ import java.util.Optional;
 /// corruption. Intact entries are synced: the process may have been killed between a write and its
 /// sync, and Ratis treats everything it reads as durable, serves it, counts it towards a majority
 /// and never syncs it again. A later power loss would then lose it.
+///
+/// For the open segment a sync is not enough. After a failed one, Linux keeps the pages in its
+/// cache and marks them clean, so they can be read but never reach the disk. The failing process
+/// cannot leave a note on that disk, so the segment is written again at every start.
 public final class TailRepair {
+
+    /// Room for the file system's own records of a new file.
+    private static final long SPARE_BYTES = 1 << 20;
 
     private TailRepair() {}
 
-    /// Repairs the open segment, keeping a copy, and syncs all segments.
+    /// Rewrites the open segment, without a torn tail, and syncs all segments.
     ///
     /// @throws ConcordException.OpenFailed if the damage is not a torn tail
     public static void repair(Path segments, Path copies, Observer observer) {
@@ -37,23 +45,52 @@ public final class TailRepair {
                 DataDirectory.force(segments);
             }
         } catch (IOException e) {
-            throw new ConcordException.OpenFailed("the log in " + segments + " cannot be read", e);
+            throw new ConcordException.OpenFailed(
+                    "the log in "
+                            + segments
+                            + " cannot be read and synced ("
+                            + e.getMessage()
+                            + "): check the disk",
+                    e);
         }
     }
 
     private static void repairSegment(
             Segments.Segment open, long synced, Path copies, Observer observer) throws IOException {
         Path segment = open.path();
-        switch (SegmentScan.scan(Files.readAllBytes(segment), open.first(), synced)) {
-            case Finding.Whole() -> {}
+        byte[] content = Files.readAllBytes(segment);
+        switch (SegmentScan.scan(content, open.first(), synced)) {
+            case Finding.Whole() -> rewrite(segment, content);
             case Finding.Damaged(long offset) -> throw damaged(segment, offset);
             case Finding.Torn(long offset, long bytes) -> {
                 Path copy = copy(segment, copies);
-                try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-                    channel.truncate(offset); // synced by the caller
-                }
+                rewrite(segment, Arrays.copyOf(content, Math.toIntExact(offset)));
                 observer.on(new Event.TailRepaired(segment, offset, bytes, copy));
             }
+        }
+    }
+
+    /// Prefers a new file, since a failed write-back can also leave the old one's blocks unmapped.
+    /// On a full disk it writes in place: the member must start to free space. So it does in a file
+    /// of another user, who could not write a new one.
+    private static void rewrite(Path segment, byte[] content) throws IOException {
+        Path fresh = segment.resolveSibling("rewritten.tmp");
+        Files.deleteIfExists(fresh);
+        if (segment.toFile().getUsableSpace() > content.length + SPARE_BYTES
+                && Files.getOwner(Files.createFile(fresh)).equals(Files.getOwner(segment))) {
+            write(fresh, content);
+            Files.move(fresh, segment, StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            Files.deleteIfExists(fresh);
+            write(segment, content);
+        }
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.write(content);
+            out.setLength(content.length);
+            out.getFD().sync();
         }
     }
 
