@@ -11,6 +11,7 @@ import concord.raft.config.RaftSettings;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.PartialLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Formation;
@@ -68,6 +69,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Peer self;
     private final String name;
     private final DataDirectory directory;
+    private final long entryMaxBytes;
     private final Discovery discovery;
     private final Links links;
     private final Followers followers = new Followers();
@@ -94,6 +96,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         super(member.clock());
         this.member = member;
         this.directory = directory;
+        this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         this.name = settings.get(Settings.CLUSTER_NAME);
         Duration silence = RatisConfiguration.electionTimeoutMax(settings);
         this.known = directory.cluster();
@@ -103,7 +106,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         NetworkSettings network = NetworkSettings.of(settings);
         this.self = network.self();
         network.requireFreePort();
-        int expected = network.expected();
+        int expected = settings.get(RaftSettings.JOIN_ONLY) ? Formation.NEVER : network.expected();
         GrpcTlsConfig tls = network.tls(surroundings);
         // Discovery starts listening, so all settings are validated before it.
         this.discovery = network.discovery(surroundings);
@@ -120,7 +123,6 @@ final class ClusterMode extends RatisMode implements ClusterView {
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
                     .prepare(formation.founders(known.get().toString()));
-            StoredMembership.members(directory.group(known.get())).ifPresent(removal::applied);
         }
         this.raft =
                 new RaftMember(
@@ -157,7 +159,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 new RemovalDetector(
                         new RemovalEvidence(this, removal, member.applied(), links, silence)
                                 ::isRemoved,
-                        maintenance::isWithoutLeader,
+                        () -> isLeftAlone() || maintenance.isWithoutLeader(),
                         () -> removal.failure(name));
     }
 
@@ -178,7 +180,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void start() throws IOException {
-        known.ifPresent(it -> id = it);
+        if (known.isPresent()) {
+            new PartialLog(directory, known.get(), self.id(), entryMaxBytes).discard();
+            StoredMembership.members(directory.group(known.get())).ifPresent(this::noteApplied);
+            id = known.get();
+        }
         try {
             raft.start();
         } catch (CompletionException e) {
@@ -213,7 +219,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                 self.id(),
                                 name,
                                 joined,
-                                raft,
+                                this,
                                 links,
                                 leadershipTransfer,
                                 member.check(),
@@ -270,6 +276,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void watch() {
+        raft.abstainWhileLeaving();
         noteMembers();
         router.watch();
         maintenance.tick();
@@ -310,7 +317,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         .flatMap(this::reached)
                         .toList();
         return new ReadBarrier.Electorate(
-                others, peers.stream().anyMatch(peer -> peer.getId().toString().equals(self.id())));
+                peers.size(),
+                others,
+                peers.stream().anyMatch(peer -> peer.getId().toString().equals(self.id())));
     }
 
     @Override
@@ -369,15 +378,28 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void membersChanged(RaftConfiguration configuration) {
-        removal.applied(configuration);
+        noteApplied(configuration);
         super.membersChanged(configuration);
+    }
+
+    /// A rebuilt member must not take its predecessor's removal for its own.
+    private void noteApplied(RaftConfiguration configuration) {
+        if (!formation.precedesJoin(configuration.getLogEntryIndex())) {
+            removal.applied(configuration);
+        }
     }
 
     /// Ratis closes a member that it knows was removed. A member that merely stops hearing from its
     /// leader has to detect its removal itself.
     @Override
     public Optional<Throwable> failure() {
-        return removalDetector.tick(raft.failure(), maintenance.shouldAskWhyNoLeader());
+        return removalDetector.tick(
+                raft.failure(), isLeftAlone() || maintenance.shouldAskWhyNoLeader());
+    }
+
+    /// The leader does not send a leaving member the second half of its removal.
+    private boolean isLeftAlone() {
+        return raft.isLeaving() && raft.leader().isEmpty();
     }
 
     private void checkStates() {

@@ -96,7 +96,9 @@ final class PeerRequestHandler implements PeerService.Handler {
                 own.get().toString(),
                 "",
                 members,
-                now.map(RaftConfiguration::getLogEntryIndex).orElse(Introduction.NOWHERE));
+                now.map(RaftConfiguration::getLogEntryIndex)
+                        .filter(index -> index <= mode.committedIndex())
+                        .orElse(Introduction.NOWHERE));
     }
 
     private boolean isOfThisCluster(Request request) {

@@ -12,6 +12,7 @@ import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
 import concord.raft.disk.OfflineGroup;
+import concord.raft.disk.PartialLog;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
@@ -68,6 +69,13 @@ final class SoloMode implements RaftMode {
         this.isNew = known.isEmpty();
         this.id = known.orElseGet(ClusterId::random);
         this.cluster = new SoloCluster(node, settings.get(Settings.CLUSTER_NAME), id.toString());
+        if (isNew && settings.get(RaftSettings.JOIN_ONLY)) {
+            throw new ConcordException.OpenFailed(
+                    "there is no data in "
+                            + directory.root()
+                            + " and no cluster to join, but cluster.join-only is set: check"
+                            + " data.dir and cluster.members");
+        }
         if (isNew || !StoredMembership.hasBegun(directory.group(id))) {
             directory
                     .formation()
@@ -91,6 +99,7 @@ final class SoloMode implements RaftMode {
             directory.join(id);
             new GroupFiles(directory, id).prepare(List.of(self));
         }
+        new PartialLog(directory, id, self.id(), entryMaxBytes).refuse();
         try (OfflineGroup group = OfflineGroup.open(directory.group(id), entryMaxBytes)) {
             machine.open(group.storage());
             // Before the replay: the log of a larger cluster may end in uncommitted entries.

@@ -5,9 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Member;
+import concord.core.Role;
+import concord.core.Value;
 import concord.testkit.TestCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,10 +38,10 @@ class InterruptedRemovalTest {
                             .filter(id -> !id.equals(leader) && !id.equals(stays))
                             .findFirst()
                             .orElseThrow();
+            cluster.awaitApplied();
             cluster.network().isolate(goes);
-            cluster.network().cut(stays, leader);
             Cluster members = cluster.member(leader).cluster();
-            Thread removal = Thread.startVirtualThread(() -> remove(members, goes));
+            Thread removal = interruptRemoval(cluster, leader, goes, stays);
             Durable.await(() -> cluster.leader().isEmpty());
             cluster.crash(goes);
             cluster.network().mend(stays, leader);
@@ -55,6 +61,49 @@ class InterruptedRemovalTest {
                 assertEquals(cluster.ids(), ids(members));
             }
             removal.interrupt();
+        }
+    }
+
+    /// The old majority includes the member that leaves, so it must stay until the end.
+    @Test
+    @Timeout(60)
+    void aMemberThatIsBeingRemovedStillVotes() {
+        try (TestCluster cluster =
+                TestCluster.of(2).electionTimeout(Duration.ofSeconds(1)).start(directory)) {
+            String leader = ClusterFaultsTest.id(cluster.awaitLeader());
+            String goes = ClusterFaultsTest.follower(cluster);
+            cluster.awaitApplied();
+            var _ = interruptRemoval(cluster, leader, goes, goes);
+            Durable.await(() -> cluster.member(goes).status().role() != Role.FOLLOWER);
+            cluster.network().heal();
+            Durable.await(() -> cluster.leader().isPresent());
+            cluster.member(leader).store().put("key", Value.of(1));
+            assertEquals(List.of(leader), ids(cluster.member(leader).cluster()));
+            Durable.await(() ->
+                    cluster.member(goes).status().problem().orElse("").contains("was removed"));
+        }
+    }
+
+    /// Starts a removal, and cuts off a follower's replies once it has logged the first half.
+    private static Thread interruptRemoval(
+            TestCluster cluster, String leader, String goes, String follower) {
+        Path group = Durable.list(cluster.directory(follower).resolve("raft")).getFirst();
+        Path log = Durable.only(group.resolve("current"), "log_inprogress_");
+        byte[] before = read(log);
+        cluster.network().slow(follower, leader, Duration.ofMillis(400));
+        Cluster members = cluster.member(leader).cluster();
+        Thread removal = Thread.startVirtualThread(() -> remove(members, goes));
+        Durable.await(() -> !Arrays.equals(before, read(log)));
+        cluster.network().cut(follower, leader);
+        cluster.network().slow(follower, leader, Duration.ZERO);
+        return removal;
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

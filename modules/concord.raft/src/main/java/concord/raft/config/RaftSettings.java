@@ -96,6 +96,14 @@ public final class RaftSettings {
                     "Number of members required to form a new cluster; 0 means all of"
                             + " cluster.members. An existing cluster is never formed again.");
 
+    /// `cluster.join-only`: whether a member without data must wait to be added.
+    public static final Setting<Boolean> JOIN_ONLY =
+            Setting.flag(
+                    "cluster.join-only",
+                    false,
+                    "A member with an empty data.dir waits to be added to an existing"
+                            + " cluster, and never forms a new one.");
+
     /// `cluster.check-interval`: how often members compare their states.
     public static final Setting<Duration> CHECK_INTERVAL =
             Setting.duration(
@@ -165,6 +173,7 @@ public final class RaftSettings {
                     MULTICAST_GROUP,
                     SECRET,
                     BOOTSTRAP_EXPECT,
+                    JOIN_ONLY,
                     CHECK_INTERVAL,
                     HOST,
                     PORT,

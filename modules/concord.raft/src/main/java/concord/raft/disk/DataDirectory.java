@@ -195,6 +195,11 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         }
     }
 
+    /// Durably records that the group's files are not expected to exist.
+    void forgetGroup() throws IOException {
+        new FormatFile(root).put(GROUP_NOTE, "");
+    }
+
     public Path raft() {
         return root.resolve("raft");
     }

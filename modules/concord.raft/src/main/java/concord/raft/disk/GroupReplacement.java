@@ -47,6 +47,13 @@ public final class GroupReplacement {
         settle();
     }
 
+    /// Deletes a group atomically, as if it had never been created.
+    void drop(ClusterId id) throws IOException {
+        directory.forgetGroup();
+        move(directory.group(id), staging.resolve("dropped"));
+        discard();
+    }
+
     /// Completes or rolls back a replacement that a crash interrupted.
     void settle() throws IOException {
         if (!Files.isDirectory(staging)) {

@@ -78,6 +78,22 @@ public final class OfflineGroup implements AutoCloseable {
         return Optional.ofNullable(newest.configuration);
     }
 
+    /// All configurations in the group's files. Gaps in the log do not matter here.
+    List<RaftConfiguration> configurations() throws IOException {
+        List<RaftConfiguration> all = new ArrayList<>();
+        StoredMembership.members(root()).ifPresent(all::add);
+        for (LogSegmentPath segment : segments()) {
+            read(
+                    segment,
+                    entry -> {
+                        if (entry.hasConfigurationEntry()) {
+                            all.add(LogProtoUtils.toRaftConfiguration(entry));
+                        }
+                    });
+        }
+        return all;
+    }
+
     private static final class Newest {
         private @Nullable RaftConfiguration configuration;
 
@@ -159,20 +175,24 @@ public final class OfflineGroup implements AutoCloseable {
     public void read(Consumer<LogEntryProto> entries) throws IOException {
         Order order = new Order(entries);
         for (LogSegmentPath segment : segments()) {
-            var _ =
-                    LogSegment.readSegmentFile(
-                            segment.getPath().toFile(),
-                            segment.getStartEnd(),
-                            entryMaxBytes,
-                            CorruptionPolicy.EXCEPTION,
-                            null,
-                            order::see);
+            read(segment, order::see);
             Matcher closed = CLOSED.matcher(segment.getPath().getFileName().toString());
             if (closed.matches() && Long.parseLong(closed.group(1)) != order.last) {
                 throw gap(order.last, Long.parseLong(closed.group(1)) + 1);
             }
         }
         lastIndex = order.last;
+    }
+
+    private void read(LogSegmentPath segment, Consumer<LogEntryProto> entries) throws IOException {
+        var _ =
+                LogSegment.readSegmentFile(
+                        segment.getPath().toFile(),
+                        segment.getStartEnd(),
+                        entryMaxBytes,
+                        CorruptionPolicy.EXCEPTION,
+                        null,
+                        entries);
     }
 
     private static final class Order {

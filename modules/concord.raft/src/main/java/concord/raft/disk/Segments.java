@@ -65,6 +65,18 @@ record Segments(Path directory, List<Segment> all) {
                         : new Segment(path, Long.parseLong(name.group(1)), Segment.OPEN));
     }
 
+    /// Whether the log has every entry from the first on.
+    boolean isUnpurged() {
+        long next = 0;
+        for (Segment segment : all) {
+            if (segment.first != next) {
+                return false;
+            }
+            next = segment.last + 1;
+        }
+        return true;
+    }
+
     /// Checks that the log continues from the state without a gap. Ratis does not check, and would
     /// wait forever for the missing entries.
     ///

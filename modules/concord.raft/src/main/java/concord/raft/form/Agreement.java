@@ -12,7 +12,17 @@ import java.util.Optional;
 /// @param cluster the cluster id
 /// @param coordinator the member that proposed the cluster, or that added this member
 /// @param members the initial members; empty if this member was added
-public record Agreement(String cluster, String coordinator, List<Peer> members) {
+/// @param joinedAt if this member was added, the log index of a committed configuration without it:
+///   a member of its name in an earlier one is a predecessor. Otherwise [#UNKNOWN].
+public record Agreement(String cluster, String coordinator, List<Peer> members, long joinedAt) {
+
+    /// Before every configuration. Earlier releases recorded no index.
+    public static final long UNKNOWN = Long.MIN_VALUE;
+
+    /// An agreement without an index.
+    public Agreement(String cluster, String coordinator, List<Peer> members) {
+        this(cluster, coordinator, members, UNKNOWN);
+    }
 
     /// Copies the list.
     public Agreement {
@@ -30,6 +40,11 @@ public record Agreement(String cluster, String coordinator, List<Peer> members) 
         return members.isEmpty();
     }
 
+    /// Whether this member was added to that cluster.
+    public boolean isAddedTo(String id) {
+        return isAdded() && cluster.equals(id);
+    }
+
     Optional<Peer> member(String id) {
         return members.stream().filter(peer -> peer.id().equals(id)).findFirst();
     }
@@ -37,14 +52,15 @@ public record Agreement(String cluster, String coordinator, List<Peer> members) 
     ObjectNode json() {
         ObjectNode object = Json.object().put("cluster", cluster).put("coordinator", coordinator);
         Json.members(object, members);
-        return object;
+        return joinedAt == UNKNOWN ? object : object.put("joinedAt", joinedAt);
     }
 
     static Agreement read(JsonNode object) {
         return new Agreement(
                 object.path("cluster").asText(),
                 object.path("coordinator").asText(),
-                Json.members(object));
+                Json.members(object),
+                object.path("joinedAt").asLong(UNKNOWN));
     }
 
     /// The stored form.

@@ -10,6 +10,7 @@ import concord.raft.peer.PeerCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,9 @@ public final class Formation {
 
     private static final long QUICK_PAUSE_MILLIS = 40;
 
+    /// The expected number of members for a member that may only be added to a cluster.
+    public static final int NEVER = Integer.MAX_VALUE;
+
     /// Storage for this member's agreement.
     public interface Disk {
         /// The stored agreement, if any.
@@ -79,10 +83,14 @@ public final class Formation {
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private final Map<Peer, Capabilities> reported = new ConcurrentHashMap<>();
     private @Nullable Agreement agreement;
+
+    /// From a leader of an earlier release, which does not say [Agreement#joinedAt].
+    private volatile @Nullable Agreement invitation;
+
     private String said = "";
     private long saidNanos;
 
-    /// @param expected the number of members required to form a new cluster
+    /// @param expected the number of members required to form a new cluster, or [#NEVER]
     /// @param isStatic whether the operator listed the addresses explicitly
     public Formation(
             Peer self,
@@ -119,6 +127,12 @@ public final class Formation {
     public synchronized List<Peer> founders(String cluster) {
         Agreement agreed = agreement;
         return agreed != null && agreed.cluster().equals(cluster) ? agreed.members() : List.of();
+    }
+
+    /// Whether a configuration is from before this member was added.
+    public synchronized boolean precedesJoin(long index) {
+        Agreement agreed = agreement;
+        return agreed != null && index < agreed.joinedAt();
     }
 
     /// The capabilities that another member last reported during formation.
@@ -158,12 +172,17 @@ public final class Formation {
     }
 
     private void step() throws IOException {
+        Agreement invited = invitation; // first: the answers must be newer
         Map<Endpoint, Introduction> others = ask();
         Agreement agreed;
         synchronized (this) {
             agreed = agreement;
         }
-        if (agreed == null) {
+        if (agreed == null && invitation != null) {
+            if (invited != null) {
+                askWhere(invited, others.values());
+            }
+        } else if (agreed == null) {
             look(others);
         } else if (others.values().stream().anyMatch(it -> it.cluster().equals(agreed.cluster()))) {
             finish(agreed); // another member already knows that all have agreed
@@ -243,6 +262,14 @@ public final class Formation {
         if (outcome.isDone()) {
             return;
         }
+        if (expected == NEVER) {
+            logProgress(
+                    "No member of cluster "
+                            + name
+                            + " answers. This member may only join it (cluster.join-only), so it"
+                            + " waits. If it should have data, check data.dir.");
+            return;
+        }
         if (fresh.size() < expected) {
             logProgress(
                     "Waiting for members to form cluster "
@@ -308,7 +335,7 @@ public final class Formation {
     private void propose(List<Peer> members) throws IOException {
         Agreement proposed = new Agreement(UUID.randomUUID().toString(), self.id(), members);
         synchronized (this) {
-            if (agreement != null) {
+            if (agreement != null || invitation != null) {
                 return;
             }
             disk.keepFormation(proposed.text());
@@ -375,6 +402,10 @@ public final class Formation {
         if (outcome.isDone() && (now == null || !now.cluster().equals(proposed.cluster()))) {
             throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
         }
+        if (expected == NEVER && now == null) {
+            throw new ConcordException.ConditionFailed(
+                    self.id() + " may only join an existing cluster (cluster.join-only)");
+        }
         if (proposed.member(self.id()).filter(self::equals).isEmpty()) {
             throw new ConcordException.ConditionFailed(
                     self.id()
@@ -433,18 +464,54 @@ public final class Formation {
             throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
         }
         Agreement now = agreement;
-        if (now != null && !(now.isAdded() && now.cluster().equals(cluster))) {
+        if (now != null && !now.isAddedTo(cluster)) {
             throw new ConcordException.ConditionFailed(
                     self.id() + " has agreed to form another cluster");
         }
+        Agreement added =
+                new Agreement(
+                        cluster, from, List.of(), step.path("joinedAt").asLong(Agreement.UNKNOWN));
+        if (now == null && added.joinedAt() == Agreement.UNKNOWN) {
+            invitation = added;
+        } else {
+            accept(added);
+        }
+    }
+
+    /// Takes the index that an invitation lacks from the members' introductions.
+    private void askWhere(Agreement invited, Collection<Introduction> others) throws IOException {
+        long at =
+                others.stream()
+                        .filter(it ->
+                                it.cluster().equals(invited.cluster()) && !it.knows(self.id()))
+                        .mapToLong(Introduction::membersAt)
+                        .max()
+                        .orElse(Introduction.NOWHERE);
+        if (at >= 0) {
+            accept(new Agreement(invited.cluster(), invited.coordinator(), List.of(), at));
+        } else {
+            logProgress(
+                    "Waiting for an answer from "
+                            + invited.coordinator()
+                            + ", which adds this member: check cluster.members.");
+        }
+    }
+
+    private synchronized void accept(Agreement added) throws IOException {
+        Agreement now = agreement;
         if (now == null) {
             // Without this record the data directory would look like a standalone member's.
-            Agreement added = new Agreement(cluster, from, List.of());
             disk.keepFormation(added.text());
             agreement = added;
+        } else if (!now.isAddedTo(added.cluster())) {
+            return;
         }
-        LOG.log(System.Logger.Level.INFO, "Added to cluster {0} by {1}.", name, from);
-        outcome.complete(new Outcome(cluster, List.of()));
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Added to cluster {0} by {1}.",
+                name,
+                added.coordinator());
+        outcome.complete(new Outcome(added.cluster(), List.of()));
     }
 
     private void fail(String why) {

@@ -18,7 +18,8 @@ import java.util.Optional;
 /// @param cluster the id of its cluster, or empty
 /// @param agreed the id of the cluster that it has agreed to form, or empty
 /// @param members the members of its cluster, as far as it knows
-/// @param membersAt the log index of that configuration, or [#NOWHERE]
+/// @param membersAt the log index of that configuration, or [#NOWHERE] until it is known to be
+///   committed: a member that it omits may still be needed to commit it
 /// @param capabilities its capabilities
 /// @param version its Concord version; members of the first release report none
 /// @param time its wall-clock time; members of the first release report none

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
@@ -32,6 +33,8 @@ public final class LeadershipTransfer {
 
     private static final long PAUSE_NANOS = 20_000_000;
 
+    static final String SILENT = "does not answer";
+
     private final String node;
     private final RaftMember raft;
     private final Followers followers;
@@ -50,13 +53,26 @@ public final class LeadershipTransfer {
         return followers.lag(id, raft.committedIndex(), silence);
     }
 
+    /// The reason why writes would stall if they had to wait for a follower.
+    Optional<String> problem(String id) {
+        long lag = lag(id);
+        return lag >= 0 && lag <= MAX_LAG
+                ? Optional.empty()
+                : Optional.of(lag < 0 ? SILENT : "is " + lag + " entries behind");
+    }
+
     /// The best successor: the responsive member with the least lag.
     Optional<String> successor() {
+        return successor(_ -> true);
+    }
+
+    /// The best successor among some members.
+    Optional<String> successor(Predicate<String> isEligible) {
         return raft.configuration().map(RaftConfiguration::getCurrentPeers).stream()
                 .flatMap(Collection::stream)
                 .map(RaftPeer::getId)
                 .map(String::valueOf)
-                .filter(id -> !id.equals(node) && lag(id) >= 0)
+                .filter(id -> !id.equals(node) && isEligible.test(id) && lag(id) >= 0)
                 .min(Comparator.comparingLong(this::lag));
     }
 
@@ -101,14 +117,15 @@ public final class LeadershipTransfer {
     private void awaitCaughtUp(String id) {
         long end = System.nanoTime() + GRACE.toNanos();
         while (!id.equals(node) && raft.leads().isPresent()) {
-            long lag = lag(id);
-            if (lag >= 0 && lag <= MAX_LAG) {
+            Optional<String> problem = problem(id);
+            if (problem.isEmpty()) {
                 return;
             }
             if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
                 throw new ConcordException.Unavailable(
                         id
-                                + (lag < 0 ? " does not answer" : " is " + lag + " entries behind")
+                                + " "
+                                + problem.get()
                                 + ", so it cannot lead now and "
                                 + node
                                 + " remains the leader: check that "

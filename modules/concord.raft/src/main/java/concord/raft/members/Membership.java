@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -48,6 +49,7 @@ public final class Membership {
     private final String node;
     private final String name;
     private final ClusterId cluster;
+    private final ClusterView view;
     private final RaftMember raft;
     private final Links links;
     private final LeadershipTransfer leadershipTransfer;
@@ -59,7 +61,7 @@ public final class Membership {
             String node,
             String name,
             ClusterId cluster,
-            RaftMember raft,
+            ClusterView view,
             Links links,
             LeadershipTransfer leadershipTransfer,
             StateCheck check,
@@ -68,7 +70,8 @@ public final class Membership {
         this.node = node;
         this.name = name;
         this.cluster = cluster;
-        this.raft = raft;
+        this.view = view;
+        this.raft = view.raft();
         this.links = links;
         this.leadershipTransfer = leadershipTransfer;
         this.check = check;
@@ -105,10 +108,14 @@ public final class Membership {
         return List.copyOf(members.values());
     }
 
-    /// @param replaced the member to be removed afterwards, or empty
-    void add(String id, String address, String replaced) {
+    /// Adds a member.
+    ///
+    /// @param replaced the member that it replaces, or empty
+    /// @param atOnce whether to remove that one in the same change
+    void add(String id, String address, String replaced, boolean atOnce) {
         Peer peer = new Peer(id, Endpoint.parse("the address of the new member", address));
-        Collection<RaftPeer> before = voters();
+        RaftConfiguration now = settled();
+        Collection<RaftPeer> before = now.getCurrentPeers();
         if (before.stream().anyMatch(it -> it.getId().toString().equals(id))) {
             throw new ConcordException.ConditionFailed(
                     "there is a member "
@@ -116,10 +123,31 @@ public final class Membership {
                             + " already; remove it first, or choose another name");
         }
         requireRoom(before, replaced);
-        invite(peer);
-        List<RaftPeer> after = new ArrayList<>(before);
+        List<RaftPeer> after = new ArrayList<>(atOnce ? without(replaced, before) : before);
         after.add(peer.toRaftPeer());
-        MembershipReplies.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
+        invite(peer, now.getLogEntryIndex());
+        change(before, after);
+    }
+
+    /// Whether one change can replace a member. Ratis requires that most of the new voters are old
+    /// ones. A smaller cluster works only while all are up, so two changes lose nothing there.
+    boolean replacesAtOnce() {
+        return voters().size() >= 3;
+    }
+
+    /// The configuration, provided that no change is in progress: one at a time (Ongaro's
+    /// dissertation, §4.1).
+    private RaftConfiguration settled() {
+        RaftConfiguration now = configuration();
+        if (!now.getPreviousPeers().isEmpty() || now.getLogEntryIndex() > raft.committedIndex()) {
+            throw MembershipReplies.inProgress();
+        }
+        return now;
+    }
+
+    private void change(Collection<RaftPeer> before, List<RaftPeer> after) {
+        var _ = new MajorityCheck(view, links, leadershipTransfer).require(before, after);
+        MembershipReplies.awaitChange(raft.change(before, after), CHANGE_LIMIT);
     }
 
     /// Enforces the member limit. A replacement may exceed it by one temporarily, so that the
@@ -138,7 +166,9 @@ public final class Membership {
     }
 
     /// Verifies the new member's identity and tells it which cluster to join.
-    private void invite(Peer peer) {
+    ///
+    /// @param membersAt the log index of a committed configuration without the new member
+    private void invite(Peer peer, long membersAt) {
         Introduction other = greet(peer);
         if (!other.node().equals(peer.id())) {
             throw new ConcordException.InvalidRequest(
@@ -163,7 +193,8 @@ public final class Membership {
                                     Json.object()
                                             .put("do", "join")
                                             .put("cluster", cluster.toString())
-                                            .put("name", name)),
+                                            .put("name", name)
+                                            .put("joinedAt", membersAt)),
                             CALL_LIMIT),
                     CALL_LIMIT.plusSeconds(1),
                     "the join request to the new member");
@@ -216,33 +247,36 @@ public final class Membership {
     }
 
     void remove(String id) {
-        Collection<RaftPeer> before = voters();
-        requireMember(id, before);
-        if (before.size() == 1) {
-            throw lastMember(id);
-        }
-        List<RaftPeer> after =
-                before.stream().filter(peer -> !peer.getId().toString().equals(id)).toList();
-        MembershipReplies.await(raft.change(before, after), CHANGE_LIMIT, "the membership change");
+        Collection<RaftPeer> before = settled().getCurrentPeers();
+        change(before, without(id, before));
     }
 
-    /// Transfers leadership before this member is removed.
-    void handOver() {
+    private static List<RaftPeer> without(String id, Collection<RaftPeer> voters) {
+        requireMember(id, voters);
+        if (voters.size() == 1) {
+            throw new ConcordException.InvalidRequest(
+                    id + " is the last member; a cluster needs one");
+        }
+        return voters.stream().filter(peer -> !peer.getId().toString().equals(id)).toList();
+    }
+
+    /// Transfers leadership before this member leaves.
+    ///
+    /// @param isReplaced whether a new member takes its place in the same change
+    void handOver(boolean isReplaced) {
+        Collection<RaftPeer> before = settled().getCurrentPeers();
+        Set<String> absent =
+                new MajorityCheck(view, links, leadershipTransfer)
+                        .require(before, isReplaced ? before : without(node, before));
         leadershipTransfer.handTo(
                 leadershipTransfer
-                        .successor()
+                        .successor(id -> !absent.contains(id))
                         .orElseThrow(() ->
-                                voters().size() == 1
-                                        ? lastMember(node)
-                                        : new ConcordException.Unavailable(
-                                                "no other member answers "
-                                                        + node
-                                                        + ", so none can take over as leader;"
-                                                        + " nothing was changed")));
-    }
-
-    private static ConcordException.InvalidRequest lastMember(String id) {
-        return new ConcordException.InvalidRequest(id + " is the last member; a cluster needs one");
+                                new ConcordException.Unavailable(
+                                        "no other member answers "
+                                                + node
+                                                + ", so none can take over as leader;"
+                                                + " nothing was changed")));
     }
 
     void transfer(String id) {
@@ -335,11 +369,15 @@ public final class Membership {
                                         .put("role", member.role().name())
                                         .put("lag", member.lagEntries()));
             }
-            case "add" ->
-                    add(
-                            request.path("id").asText(),
-                            request.path("address").asText(),
-                            request.path("replaces").asText());
+            case "add" -> {
+                boolean atOnce = request.path("atOnce").asBoolean() && replacesAtOnce();
+                add(
+                        request.path("id").asText(),
+                        request.path("address").asText(),
+                        request.path("replaces").asText(),
+                        atOnce);
+                answer.put("replaced", atOnce);
+            }
             case "remove" -> remove(request.path("id").asText());
             case "transfer" -> transfer(request.path("id").asText());
             case "compare" -> {

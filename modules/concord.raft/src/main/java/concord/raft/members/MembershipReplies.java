@@ -6,12 +6,41 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 
 /// Awaits the reply of Ratis or another member to a membership request, and translates failures
 /// into errors for the caller.
 final class MembershipReplies {
 
     private MembershipReplies() {}
+
+    /// Awaits a change of the configuration. If Ratis gives up after it has logged the first step,
+    /// the next leader may complete it.
+    static void awaitChange(CompletableFuture<Void> change, Duration limit) {
+        try {
+            await(change, limit, "the membership change");
+        } catch (ConcordException.Unavailable e) {
+            Throwable cause = e.getCause();
+            if (cause instanceof ReconfigurationTimeoutException) {
+                throw new ConcordException.Unavailable(
+                        "the new member stopped answering before it had caught up; nothing was"
+                                + " changed",
+                        cause);
+            }
+            throw cause instanceof NotLeaderException
+                    ? new ConcordException.Unavailable(
+                            "the leader stepped down during the membership change, which may still"
+                                    + " take effect: list the members to find out",
+                            cause)
+                    : e;
+        }
+    }
+
+    static ConcordException inProgress() {
+        return new ConcordException.ConditionFailed(
+                "another membership change is in progress; check the members and retry");
+    }
 
     /// @param what the awaited action, phrased as the subject of a sentence
     static <T> T await(CompletableFuture<T> future, Duration limit, String what) {
@@ -33,9 +62,7 @@ final class MembershipReplies {
         // Ratis puts stack traces into its messages.
         String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
         return said.contains("current configuration") || said.contains("in progress")
-                ? new ConcordException.ConditionFailed(
-                        "another membership change is in progress; check the members"
-                                + " and retry")
+                ? inProgress()
                 : new ConcordException.Unavailable(what + " failed: " + said, cause);
     }
 }

@@ -78,17 +78,11 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
 
     @Override
     public void add(String id, String address) {
-        add(id, address, "");
+        ask(addition(id, address), LONG);
     }
 
-    private void add(String id, String address, String replaced) {
-        ask(
-                Json.object()
-                        .put("do", "add")
-                        .put("id", id)
-                        .put("address", address)
-                        .put("replaces", replaced),
-                LONG);
+    private static ObjectNode addition(String id, String address) {
+        return Json.object().put("do", "add").put("id", id).put("address", address);
     }
 
     @Override
@@ -101,8 +95,11 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
         if (members().stream().noneMatch(member -> member.id().equals(id))) {
             throw new ConcordException.NotFound("there is no member " + id);
         }
-        add(newId, address, id);
-        remove(id);
+        ObjectNode request = addition(newId, address).put("replaces", id).put("atOnce", true);
+        // The leader only adds if it is of an earlier release, or has fewer than three members.
+        if (!ask(request, LONG).path("replaced").asBoolean()) {
+            remove(id);
+        }
     }
 
     @Override
@@ -183,11 +180,15 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
     ///
     /// @return empty if leadership has moved and the new leader must be asked
     private Optional<JsonNode> carryOut(JsonNode request) {
-        boolean leavesItself =
+        boolean isRemoved =
                 request.path("do").asText().equals("remove")
                         && request.path("id").asText().equals(node);
-        if (leavesItself) {
-            membership.handOver();
+        boolean isReplaced =
+                request.path("atOnce").asBoolean()
+                        && request.path("replaces").asText().equals(node)
+                        && membership.replacesAtOnce();
+        if (isRemoved || isReplaced) {
+            membership.handOver(isReplaced);
             return Optional.of(ask((ObjectNode) request, LONG));
         }
         try {

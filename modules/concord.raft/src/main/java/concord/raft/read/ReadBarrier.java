@@ -48,13 +48,13 @@ public final class ReadBarrier implements AutoCloseable {
 
     /// The voters of a configuration.
     ///
-    /// @param others the voters other than this member
+    /// @param voters their number
+    /// @param others the other voters that have a known address; the rest count as silent
     /// @param hasSelf whether this member is a voter
-    public record Electorate(Collection<Peer> others, boolean hasSelf) {
+    public record Electorate(int voters, Collection<Peer> others, boolean hasSelf) {
 
         /// The number of other voters needed for a majority.
         int needed() {
-            int voters = others.size() + (hasSelf ? 1 : 0);
             return voters / 2 + 1 - (hasSelf ? 1 : 0);
         }
     }
@@ -182,6 +182,10 @@ public final class ReadBarrier implements AutoCloseable {
     private CompletableFuture<Void> majority(Electorate electorate, long term) {
         if (electorate.needed() <= 0) {
             return PASSED;
+        }
+        if (electorate.others().size() < electorate.needed()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("the addresses of a majority are unknown"));
         }
         Count count = new Count(electorate.needed(), electorate.others().size());
         for (Peer peer : electorate.others()) {

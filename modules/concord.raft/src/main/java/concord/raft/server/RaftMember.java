@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.LeaderElectionManagementRequest;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -53,6 +54,7 @@ public final class RaftMember {
     private final AtomicLong callIds = new AtomicLong();
     private volatile @Nullable RaftGroupId groupId;
     private volatile RaftServer.@Nullable Division division;
+    private boolean abstains;
 
     /// @param directory Ratis' storage directory; a group found there starts with the server
     /// @param transport the transport to other members
@@ -150,8 +152,10 @@ public final class RaftMember {
     /// The leader's name, if known.
     public Optional<String> leader() {
         RaftServer.Division now = division;
-        return Optional.ofNullable(now == null ? null : now.getInfo().getLeaderId())
-                .map(RaftPeerId::toString);
+        // A candidate that abstains never begins the election that would forget the old leader.
+        return now == null || now.getInfo().isCandidate()
+                ? Optional.empty()
+                : Optional.ofNullable(now.getInfo().getLeaderId()).map(RaftPeerId::toString);
     }
 
     /// The last log index known to be committed, -1 when there is none.
@@ -163,6 +167,44 @@ public final class RaftMember {
     /// The newest configuration in the log.
     public Optional<RaftConfiguration> configuration() {
         return Optional.ofNullable(division).map(RaftServer.Division::getRaftConf);
+    }
+
+    /// Whether the newest configuration is the first half of this member's removal.
+    public boolean isLeaving() {
+        return configuration()
+                .filter(it -> has(it.getPreviousPeers()) && !has(it.getCurrentPeers()))
+                .isPresent();
+    }
+
+    private boolean has(Collection<RaftPeer> peers) {
+        return peers.stream().map(RaftPeer::getId).anyMatch(peerId::equals);
+    }
+
+    /// Keeps a leaving member from standing for election, at which Ratis would close it. Its vote
+    /// may be needed until the removal is committed (Ongaro's dissertation, §4.2.2). Called
+    /// periodically by one thread.
+    public void abstainWhileLeaving() {
+        RaftServer.Division now = division;
+        boolean isLeaving = isLeaving();
+        if (now == null
+                || isLeaving == abstains
+                || now.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING) {
+            return;
+        }
+        RaftGroupId id = now.getMemberId().getGroupId();
+        long call = callIds.incrementAndGet();
+        try {
+            check(
+                    server.leaderElectionManagement(
+                            isLeaving
+                                    ? LeaderElectionManagementRequest.newPause(
+                                            clientId, peerId, id, call)
+                                    : LeaderElectionManagementRequest.newResume(
+                                            clientId, peerId, id, call)));
+            abstains = isLeaving;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the member is being closed", e);
+        }
     }
 
     /// Proposes an entry. Success is signalled when it is applied.

@@ -70,12 +70,13 @@ class FormationTest {
 
             Durable.await(() -> !Files.exists(directory.resolve("formation")));
             Durable.await(() -> steps.stream().anyMatch(FormationTest::forgets));
+            // As a leader of 0.1.0 invites: the index comes from its introduction.
             formation.answer(
                     "n2",
                     Json.object().put("do", "join").put("cluster", FORMED).put("name", "test"));
 
             assertEquals(new Formation.Outcome(FORMED, List.of()), coming.join());
-            assertEquals(Optional.of(new Agreement(FORMED, "n2", List.of())), data.formation());
+            assertEquals(Optional.of(new Agreement(FORMED, "n2", List.of(), 10)), data.formation());
         } finally {
             other.shutdownNow();
         }

@@ -1,0 +1,91 @@
+package concord.raft.members;
+
+import concord.core.ConcordException;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+
+/// Refuses a membership change that the running members could not commit.
+///
+/// A configuration is in force as soon as it is in the leader's log, and cannot be taken back. From
+/// then on every entry needs a majority of both the old and the new voters (Raft paper, §6).
+/// Heartbeats would show a member that died a moment ago as alive, so each one is asked.
+final class MajorityCheck {
+
+    /// How long to wait for members that are slow or behind.
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+
+    private static final long PAUSE_NANOS = 10_000_000;
+
+    private final ClusterView view;
+    private final Links links;
+    private final LeadershipTransfer followers;
+    private final Map<String, CompletableFuture<Long>> answers = new HashMap<>();
+
+    /// Prepares one check, on the leader.
+    MajorityCheck(ClusterView view, Links links, LeadershipTransfer followers) {
+        this.view = view;
+        this.links = links;
+        this.followers = followers;
+    }
+
+    /// A new member counts as running, because the change begins only when it has caught up.
+    ///
+    /// @return the followers that were not found running
+    /// @throws ConcordException.Unavailable if either majority is missing, with the reasons
+    Set<String> require(Collection<RaftPeer> before, Collection<RaftPeer> after) {
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (true) {
+            Map<String, String> absent = absent();
+            if (Stream.of(before, after).allMatch(voters -> hasMajority(voters, absent))) {
+                return absent.keySet();
+            }
+            if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
+                throw new ConcordException.Unavailable(
+                        "unhealthy cluster: "
+                                + String.join(", ", absent.values().stream().sorted().toList())
+                                + ", so this change would leave no majority; nothing was changed."
+                                + " Start, replace or remove the members that are down first");
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    private static boolean hasMajority(Collection<RaftPeer> voters, Map<String, String> absent) {
+        List<String> ids = voters.stream().map(peer -> peer.getId().toString()).toList();
+        return 2 * ids.stream().filter(absent::containsKey).count() < ids.size();
+    }
+
+    /// The followers that would not acknowledge an entry now, each with the reason.
+    private Map<String, String> absent() {
+        Map<String, String> absent = new HashMap<>();
+        for (Peer peer : view.others()) {
+            problem(peer).ifPresent(why -> absent.put(peer.id(), peer.id() + " " + why));
+        }
+        return absent;
+    }
+
+    private Optional<String> problem(Peer peer) {
+        CompletableFuture<Long> answer =
+                answers.compute(
+                        peer.id(),
+                        (_, last) ->
+                                last == null || last.isCompletedExceptionally()
+                                        ? links.term(peer, LIMIT)
+                                        : last);
+        return answer.state() == Future.State.SUCCESS
+                ? followers.problem(peer.id())
+                : Optional.of(LeadershipTransfer.SILENT);
+    }
+}
