@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 /// The retention policy of the history: by count or by age, whichever keeps more, subject to a
 /// memory limit. Only the leader's policy applies, because compaction is a replicated command.
 ///
+/// The changes of the newest revision outside the count and the age are kept too. So a watch can
+/// start at the current revision of an idle store, which is where etcd's clients resume.
+///
 /// @param revisions the number of revisions to keep regardless of age
 /// @param ageMillis how long to keep revisions regardless of their number
 /// @param bytes the memory limit
@@ -23,14 +26,15 @@ public record HistoryBounds(long revisions, long ageMillis, long bytes) {
     /// @param kept the memory used by the history at that revision
     long compactTo(History history, long newest, long kept, long now) {
         long floor = history.floor();
-        long target = Math.max(floor, byAge(history, floor, newest, now));
-        long excess = kept - bytes;
-        if (excess > 0) {
-            excess += bytes / SLACK;
+        long target = Math.max(floor, byAge(history, floor, newest, now) - 1);
+        if (kept > bytes) {
+            long left = kept;
             long revision = floor;
-            while (excess > 0 && revision < newest) {
+            // The slack is not worth the newest changes, which watchers may not have read yet.
+            while (revision < newest
+                    && left > (revision + 1 < newest ? bytes - bytes / SLACK : bytes)) {
                 @Nullable RevisionRecord step = history.at(++revision);
-                excess -= step == null ? 0 : step.bytes();
+                left -= step == null ? 0 : step.bytes();
             }
             target = Math.max(target, revision);
         }
