@@ -16,7 +16,8 @@
 
   <properties>
     <forkCount>2</forkCount>
-    <test.jvm.args>-Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
+    <!-- A test reads the log. -->
+    <test.jvm.args>--add-modules java.logging --add-reads concord.core=java.logging -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
   </properties>
 
   <dependencies>
@@ -46,4 +47,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>--add-modules</arg>
+                <arg>java.logging</arg>
+                <arg>--add-reads</arg>
+                <arg>concord.core=java.logging</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

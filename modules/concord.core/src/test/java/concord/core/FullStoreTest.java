@@ -7,7 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -104,5 +109,31 @@ class FullStoreTest {
         long keys = concord.status().keys();
         store.deleteWhere(Query.all());
         assertEquals(keys, concord.backups().restore(new ByteArrayInputStream(file)).keys());
+    }
+
+    @Test
+    void theLogSaysOnceThatItIsFullAndOnceThatItHasRoom() {
+        List<String> lines = new ArrayList<>();
+        Logger logger = Logger.getLogger("concord");
+        Level level = logger.getLevel();
+        logger.setLevel(Level.INFO);
+        logger.setFilter(line -> !lines.add(new SimpleFormatter().formatMessage(line)));
+        try {
+            assertThrows(
+                    ConcordException.Overloaded.class, () -> store.put("huge", noise(5 << 20)));
+            fill(10_000);
+            store.delete("key1");
+            fill(10_000);
+            assertEquals(1, lines.size(), lines::toString);
+            assertTrue(lines.getFirst().startsWith("The store is full"), lines::toString);
+            store.deleteWhere(Query.all());
+            store.compact(concord.status().revision());
+            store.put("new", noise(10));
+            assertEquals(2, lines.size(), lines::toString);
+            assertTrue(lines.getLast().startsWith("The store has room again"), lines::toString);
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(level);
+        }
     }
 }

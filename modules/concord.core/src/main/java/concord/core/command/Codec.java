@@ -46,6 +46,9 @@ public final class Codec {
 
     /// How many bytes [#write(ByteBuffer, Command)] writes.
     public static int length(Command command) {
+        if (command instanceof Command.Permitted(var permit, var permitted)) {
+            return PermitCodec.length(permit) + length(permitted);
+        }
         if (command instanceof Command.Write(Put put)) {
             int length = Operations.lengthOfPlain(put);
             if (length >= 0) {
@@ -111,6 +114,10 @@ public final class Codec {
                 sink.putByte(REVOKE);
                 sink.putLong(lease);
             }
+            case Command.Permitted(var permit, var permitted) -> {
+                PermitCodec.write(sink, permit);
+                write(sink, permitted);
+            }
             case AccessCommand access -> AccessCodec.write(sink, access);
             case RestoreCommand restore -> RestoreCodec.write(sink, restore);
         }
@@ -140,6 +147,9 @@ public final class Codec {
                             case SET_ATTRIBUTE -> readSetAttribute(source);
                             case KEEP_ALIVE -> new Command.KeepAlive(source.getLong());
                             case REVOKE -> new Command.Revoke(source.getLong());
+                            case PermitCodec.PERMITTED ->
+                                    new Command.Permitted(
+                                            PermitCodec.read(source), readCommand(source));
                             case AccessCodec.CREATE_TOKEN -> AccessCodec.readCreateToken(source);
                             case AccessCodec.REVOKE_TOKEN ->
                                     new AccessCommand.RevokeToken(Bytes.readText(source));

@@ -9,6 +9,7 @@ import concord.core.Query;
 import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.request.Attribute;
+import concord.core.request.Permit;
 import java.util.stream.Stream;
 
 /// A change of the store. Switches over commands have no `default`, so the compiler lists the
@@ -25,6 +26,7 @@ public sealed interface Command
                 Command.SetAttribute,
                 Command.KeepAlive,
                 Command.Revoke,
+                Command.Permitted,
                 AccessCommand,
                 RestoreCommand {
 
@@ -34,6 +36,7 @@ public sealed interface Command
             case Write(var mutation) -> addsData(mutation);
             case CreateIndex _, Grant _, GrantChosen _ -> true;
             case Transact(Txn txn) -> addsData(txn);
+            case Permitted(_, Command command) -> command.addsData();
             // A full store must still record a compaction or the removal of a user.
             case SetAttribute _ -> false;
             case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _ -> false;
@@ -58,6 +61,9 @@ public sealed interface Command
     /// Whether this is an everyday write that compares no JSON, and so is applied without deep
     /// recursion.
     default boolean isFlat() {
+        if (this instanceof Permitted(_, Command command)) {
+            return command.isFlat();
+        }
         if (this instanceof Transact(Txn txn)) {
             return txn.compares().stream().allMatch(it -> isFlat(it.condition()))
                     && Stream.concat(txn.success().stream(), txn.failure().stream())
@@ -128,4 +134,7 @@ public sealed interface Command
 
     /// Ends a lease and removes its keys.
     record Revoke(long lease) implements Command {}
+
+    /// Executes a command if its permit still holds.
+    record Permitted(Permit permit, Command command) implements Command {}
 }

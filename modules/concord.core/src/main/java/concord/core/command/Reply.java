@@ -59,6 +59,7 @@ public sealed interface Reply {
                 case CONDITION_FAILED -> new ConcordException.ConditionFailed(message);
                 case INVALID_REQUEST -> new ConcordException.InvalidRequest(message);
                 case BATCH_TOO_LARGE -> new ConcordException.BatchTooLarge(message);
+                case OUTDATED_PERMIT -> new ConcordException.Unauthorized(message);
             };
         }
     }
@@ -72,6 +73,8 @@ public sealed interface Reply {
         /// It contradicts itself or the state.
         INVALID_REQUEST,
         /// The result would exceed the size limit of a response.
-        BATCH_TOO_LARGE
+        BATCH_TOO_LARGE,
+        /// The rights that allowed the command have changed.
+        OUTDATED_PERMIT
     }
 }

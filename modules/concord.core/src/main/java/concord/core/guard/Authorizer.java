@@ -34,11 +34,11 @@ import concord.core.request.LeaseRequest;
 import concord.core.request.MemberRequest;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
+import concord.core.spi.Principal;
 import concord.core.value.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -48,14 +48,17 @@ import java.util.stream.Stream;
 ///
 /// @param next handles the requests that are allowed
 /// @param caller the authenticated caller
-public record Authorizer(Handler next, Caller caller) implements Handler {
+record Authorizer(Handler next, Caller caller) {
 
     private static final long NO_LEASE = 0;
 
     private static final String LOOKUP = "an index lookup (unlike a query on a prefix)";
 
     /// The permissions of each request. A request that is missing here does not compile.
-    private void check(Request<?> request, Context context) {
+    void check(Request<?> request, Context context) {
+        if (caller.isAnonymous()) {
+            return;
+        }
         switch (request) {
             case KeyRequest.Write<?>(var mutation) -> check(List.of(mutation), context);
             case KeyRequest.Read(Key key) -> caller.require(READ, key);
@@ -135,16 +138,9 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         }
     }
 
-    @Override
-    public Optional<Entry> read(Key key, Context context) {
-        caller.require(READ, key);
-        return next.read(key, context);
-    }
-
-    @Override
+    /// Answers a request that has been checked.
     @SuppressWarnings("unchecked") // the answer is what the request says
-    public <R> R handle(Request<R> request, Context context) {
-        check(request, context);
+    <R> R handle(Request<R> request, Context context) {
         return (R) answer(request, context);
     }
 
@@ -189,9 +185,8 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
         return (List<Key>) answer;
     }
 
-    @Override
-    public <R> CompletableFuture<R> begin(Request.Pipelined<R> request, Context context) {
-        check(request, context);
+    /// Begins to answer a request that has been checked.
+    <R> CompletableFuture<R> begin(Request.Pipelined<R> request, Context context) {
         CompletableFuture<R> answer = next.begin(pipelined(own(request)), context);
         return writesKeys(request) ? answer.exceptionallyCompose(this::failed) : answer;
     }
@@ -298,10 +293,14 @@ public record Authorizer(Handler next, Caller caller) implements Handler {
     }
 
     private String own(String key) {
-        String own = caller.token().id() + '/' + key;
+        Principal principal = caller.principal();
+        if (principal instanceof Anyone) {
+            return key;
+        }
+        String own = principal.token().id() + '/' + key;
         return own.getBytes(StandardCharsets.UTF_8).length <= Txn.IDEMPOTENCY_KEY_MAX_BYTES
                 ? own
-                : caller.token().id() + '/' + hash(key);
+                : principal.token().id() + '/' + hash(key);
     }
 
     private static String hash(String key) {

@@ -29,6 +29,16 @@ public final class Caller {
         return gate;
     }
 
+    /// @throws ConcordException.Unauthorized when the token is not valid
+    Principal principal() {
+        return principal.get();
+    }
+
+    /// @throws ConcordException.Unauthorized when the token is not valid
+    boolean isAnonymous() {
+        return principal.get() instanceof Anyone;
+    }
+
     /// Whether the token is valid.
     boolean isValid() {
         try {

@@ -1,13 +1,16 @@
 package concord.core.guard;
 
 import concord.core.ConcordException;
+import concord.core.command.Command;
 import concord.core.machine.AccessTable;
 import concord.core.machine.AccessTable.Known;
 import concord.core.machine.AttributeTable;
 import concord.core.machine.StoreMachine;
+import concord.core.request.Permit;
 import concord.core.spi.Principal;
 import concord.core.value.TokenHash;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -18,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Watches can be idle for days, so they are rechecked whenever tokens or roles change.
 public final class Gate {
+
+    private static final int PERMITS_FORMAT =
+            new Command.Permitted(Permit.ANONYMOUS, new Command.Tick(0)).format();
 
     private final StoreMachine machine;
     private final Supplier<Instant> clock;
@@ -40,6 +46,39 @@ public final class Gate {
     /// Returns the owner of a secret, without checking that it is valid.
     Caller caller(String secret) {
         return new Caller(this, new TokenLookup(TokenHash.of(secret)));
+    }
+
+    /// Returns a caller that may do everything until an attribute requires a login.
+    Caller anonymous(Optional<String> secret) {
+        return new Caller(
+                this,
+                () ->
+                        machine.attributes().requiresLogin()
+                                ? caller(secret.orElseThrow(Logins::missing)).principal()
+                                : Anyone.INSTANCE);
+    }
+
+    /// Whether all members can apply a write with a permit.
+    boolean takesPermits() {
+        return machine.reachedFormat() >= PERMITS_FORMAT;
+    }
+
+    /// Returns the permit for a caller's current rights. The tables are read first, so that the
+    /// permit is never newer than the rights.
+    Permit permit(Caller caller) {
+        while (true) {
+            AccessTable tokens = machine.access();
+            AttributeTable attributes = machine.attributes();
+            Permit permit =
+                    switch (caller.principal()) {
+                        case Anyone _ -> Permit.ANONYMOUS;
+                        case Known known -> tokens.permit(known.token().id());
+                        default -> attributes.permit();
+                    };
+            if (permit != null) { // or else the token was created just now
+                return permit;
+            }
+        }
     }
 
     /// A token's grants, and the table in which they were looked up.

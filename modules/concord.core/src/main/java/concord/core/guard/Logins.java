@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.auth.Token;
 import concord.core.request.Context;
+import concord.core.request.Handler;
 import concord.core.spi.Event;
 import concord.core.spi.Principal;
 import concord.core.store.Calls;
@@ -36,6 +37,18 @@ public record Logins(
     /// @throws ConcordException.Unauthorized if the token is invalid
     public Caller as(String secret) {
         return valid(gate.caller(secret));
+    }
+
+    /// The caller of a request that needs no credentials, as far as this member knows.
+    ///
+    /// @param secret identifies it if a login turns out to be required
+    public Caller anonymous(Optional<String> secret) {
+        return gate.anonymous(secret);
+    }
+
+    /// Restricts a handler to a caller's rights.
+    public Handler guard(Handler next, Caller caller) {
+        return new CurrentRights(new Authorizer(next, caller), calls);
     }
 
     private Caller valid(Caller caller) {
@@ -86,7 +99,7 @@ public record Logins(
         rate.take(token);
     }
 
-    private static ConcordException.Unauthorized missing() {
+    static ConcordException.Unauthorized missing() {
         return new ConcordException.Unauthorized(
                 "there is no token, and this server requires one (auth.enabled or etcd's"
                         + " authentication is on): send it as 'Authorization: Bearer ccd_…'");

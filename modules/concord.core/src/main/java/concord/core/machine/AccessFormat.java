@@ -32,12 +32,7 @@ final class AccessFormat {
         for (AccessRole role : table.ownRoles().values()) {
             write(role.name(), out);
             out.writeByte(role.grants().size());
-            for (Grant grant : role.grants()) {
-                out.writeByte(PermissionBits.of(grant.permissions()));
-                byte[] prefix = grant.prefix().map(Key::bytes).orElse(new byte[0]);
-                out.writeShort(prefix.length);
-                out.write(prefix);
-            }
+            write(role.grants(), out);
         }
         out.writeShort(table.tokens().size());
         for (Known known : table.tokens().values()) {
@@ -50,6 +45,15 @@ final class AccessFormat {
             }
             out.writeLong(token.createdAt().toEpochMilli());
             out.writeLong(token.expiresAt().map(Instant::toEpochMilli).orElse(Version.NEVER));
+        }
+    }
+
+    static void write(List<Grant> grants, DataOutput out) throws IOException {
+        for (Grant grant : grants) {
+            out.writeByte(PermissionBits.of(grant.permissions()));
+            byte[] prefix = grant.prefix().map(Key::bytes).orElse(new byte[0]);
+            out.writeShort(prefix.length);
+            out.write(prefix);
         }
     }
 

@@ -7,15 +7,18 @@ import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
 import concord.core.auth.Token;
+import concord.core.request.Permit;
 import concord.core.spi.Principal;
 import concord.core.value.TokenHash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,9 @@ public final class AccessTable {
     /// The custom roles by name.
     private final SortedMap<String, AccessRole> roles;
 
+    /// The permits that have been asked for, by token id.
+    private final Map<String, Permit> permits = new ConcurrentHashMap<>();
+
     private AccessTable(SortedMap<String, Known> tokens, SortedMap<String, AccessRole> roles) {
         this.tokens = Collections.unmodifiableSortedMap(tokens);
         this.roles = Collections.unmodifiableSortedMap(roles);
@@ -86,6 +92,19 @@ public final class AccessTable {
     /// Returns the token with an id, if any.
     public Optional<Known> token(String id) {
         return Optional.ofNullable(tokens.get(id));
+    }
+
+    /// The permit for a write of a token, or null when there is no such token.
+    public @Nullable Permit permit(String id) {
+        Permit permit = permits.get(id);
+        Known known = permit == null ? tokens.get(id) : null;
+        if (known != null) {
+            permit =
+                    new Permit.OfToken(
+                            id, Digests.of(out -> AccessFormat.write(known.grants, out)));
+            permits.put(id, permit);
+        }
+        return permit;
     }
 
     /// All tokens in the order of their ids.

@@ -2,6 +2,7 @@ package concord.core.machine;
 
 import concord.core.ConcordException;
 import concord.core.request.Attribute;
+import concord.core.request.Permit;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.value.StoredValue;
 import java.io.DataInput;
@@ -11,12 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// An immutable table of attributes. Every change creates a new instance.
 public final class AttributeTable {
 
     private final NavigableMap<String, Attribute> byName;
     private final boolean requiresLogin;
+    private volatile @Nullable Permit permit;
 
     AttributeTable(NavigableMap<String, Attribute> byName) {
         this.byName = byName;
@@ -31,6 +34,16 @@ public final class AttributeTable {
     /// Returns whether any attribute requires credentials of network clients.
     public boolean requiresLogin() {
         return requiresLogin;
+    }
+
+    /// The permit for a write of a protocol module's user.
+    public Permit permit() {
+        Permit known = permit;
+        if (known == null) {
+            known = new Permit.OfAttributes(Digests.of(this::writeTo));
+            permit = known;
+        }
+        return known;
     }
 
     AttributeTable with(String name, Attribute attribute) {

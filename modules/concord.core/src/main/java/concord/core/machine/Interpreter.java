@@ -8,6 +8,7 @@ import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.request.Attribute;
+import concord.core.request.Permit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -86,8 +87,22 @@ final class Interpreter {
                 expiry.end(lease, false);
                 yield new Reply.Done(state.progress.revision());
             }
+            case Command.Permitted(Permit permit, Command permitted) ->
+                    holds(permit)
+                            ? apply(permitted)
+                            : new Reply.Refused(
+                                    Reply.Reason.OUTDATED_PERMIT,
+                                    "the caller's permissions have changed; nothing was written");
             case AccessCommand about -> access.apply(about);
             case RestoreCommand about -> restore.apply(about);
+        };
+    }
+
+    private boolean holds(Permit permit) {
+        return switch (permit) {
+            case Permit.Anonymous _ -> !state.attributes.table().requiresLogin();
+            case Permit.OfToken token -> token.equals(state.access.table().permit(token.id()));
+            case Permit.OfAttributes users -> users.equals(state.attributes.table().permit());
         };
     }
 

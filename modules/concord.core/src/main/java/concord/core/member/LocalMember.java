@@ -11,7 +11,6 @@ import concord.core.auth.Token;
 import concord.core.backup.BackupSchedule;
 import concord.core.backup.LocalBackups;
 import concord.core.face.AccessFace;
-import concord.core.guard.Authorizer;
 import concord.core.guard.Caller;
 import concord.core.guard.Gate;
 import concord.core.guard.LoginLimit;
@@ -35,6 +34,7 @@ import concord.core.spi.Surroundings;
 import concord.core.spi.Vitals;
 import concord.core.store.Calls;
 import concord.core.store.Compressor;
+import concord.core.store.FullStoreLog;
 import concord.core.store.LocalHandler;
 import concord.core.store.Ticker;
 import concord.core.watch.WatchDispatcher;
@@ -96,7 +96,9 @@ public final class LocalMember implements AutoCloseable {
         this.watches = new WatchDispatcher(machine);
         this.compressor = new Compressor(settings);
         this.context = Context.of(settings);
-        Calls calls = new Calls(engine, settings);
+        FullStoreLog full = new FullStoreLog(this::memory, System.getLogger("concord"));
+        machine.onApplied(full::applied);
+        Calls calls = new Calls(engine, settings).telling(full::refused);
         LocalBackups backups =
                 new LocalBackups(
                         calls,
@@ -117,7 +119,7 @@ public final class LocalMember implements AutoCloseable {
                         backups,
                         observers.trail(),
                         this::status);
-        this.access = unrestricted(Arrival.EMBEDDED);
+        this.access = access(local, Arrival.EMBEDDED, Optional.empty(), WITHOUT_TOKEN);
         String node = settings.get(Settings.NODE_ID);
         this.logins =
                 new Logins(
@@ -143,15 +145,10 @@ public final class LocalMember implements AutoCloseable {
                         : Optional.empty();
     }
 
-    /// The member without restrictions, observed.
-    private Access unrestricted(Arrival arrival) {
-        return access(local, arrival, Optional.empty(), WITHOUT_TOKEN);
-    }
-
     /// The member as a caller with a token may use it, observed.
     private Access restricted(Caller caller, Arrival arrival) {
         return access(
-                new Authorizer(local, caller),
+                logins.guard(local, caller),
                 arrival,
                 Optional.of(caller.token().id()),
                 () -> Optional.of(caller.token()));
@@ -194,7 +191,8 @@ public final class LocalMember implements AutoCloseable {
     /// @throws ConcordException.Overloaded after too many failed attempts, or calls of the token
     public Access admit(Optional<String> token, Arrival arrival) {
         if (!settings.get(Settings.AUTH_ENABLED) && !machine.attributes().requiresLogin()) {
-            return observers.seeing().isEmpty() ? access : unrestricted(arrival);
+            Handler guarded = logins.guard(local, logins.anonymous(token));
+            return access(guarded, arrival, Optional.empty(), WITHOUT_TOKEN);
         }
         return admit(arrival, remote -> logins.admit(token, remote));
     }

@@ -6,12 +6,24 @@ import concord.core.Settings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The options of a request.
 ///
 /// @param level the consistency of a read; empty for the server's default
 /// @param timeout how long the request may take
-public record Context(Optional<Consistency> level, Duration timeout) {
+/// @param permit what allowed a write; null if nothing has to hold when it is applied
+public record Context(Optional<Consistency> level, Duration timeout, @Nullable Permit permit) {
+
+    /// Options without a permit.
+    public Context(Optional<Consistency> level, Duration timeout) {
+        this(level, timeout, null);
+    }
+
+    /// The same for a write that depends on a permit.
+    public Context permitted(Permit by) {
+        return new Context(level, timeout, by);
+    }
 
     /// The configured defaults.
     public static Context of(Settings settings) {
@@ -27,7 +39,7 @@ public record Context(Optional<Consistency> level, Duration timeout) {
 
     /// The same for reads that are as fresh as this.
     public Context reading(Consistency consistency) {
-        return new Context(Optional.of(consistency), timeout);
+        return new Context(Optional.of(consistency), timeout, permit);
     }
 
     /// The same with another time-out.
@@ -39,6 +51,6 @@ public record Context(Optional<Consistency> level, Duration timeout) {
                     "timeout is " + limit + "; it must be positive");
         }
         // Caps the timeout at 292 years, the range of a long in nanoseconds.
-        return new Context(level, Duration.ofNanos(TimeUnit.NANOSECONDS.convert(limit)));
+        return new Context(level, Duration.ofNanos(TimeUnit.NANOSECONDS.convert(limit)), permit);
     }
 }

@@ -44,8 +44,7 @@ public record MemoryBounds(long storeBytes, long historyBytes) {
                             + " more, and the limit is "
                             + storeBytes / MIB
                             + " (limits.store-max-bytes). Nothing was written. Delete keys (deletes"
-                            + " are always accepted), or give all members more heap, such as"
-                            + " CONCORD_JAVA_OPTS=-Xmx2g");
+                            + " are always accepted), or raise the limit on all members. Unless that setting or etcd's --quota-backend-bytes fixes it, it grows with the heap, as with CONCORD_JAVA_OPTS=-Xmx2g");
         }
     }
 }

@@ -1,11 +1,13 @@
 package concord.core.store;
 
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.machine.Pending;
 import concord.core.request.Context;
+import concord.core.request.Permit;
 import concord.core.spi.Engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Sends requests through the engine: writes are proposed, reads wait for the read barrier. A
@@ -21,11 +24,17 @@ import org.jspecify.annotations.Nullable;
 /// @param engine replicates the writes
 /// @param limits the limits on their size
 /// @param timer spares blocked callers a timer of their own
-public record Calls(Engine engine, Limits limits, SharedTimer timer) {
+/// @param overloaded is told the length of each write that adds data and is refused as overloaded
+public record Calls(Engine engine, Limits limits, SharedTimer timer, IntConsumer overloaded) {
 
     /// Calls through an engine, with the limits of the settings.
     public Calls(Engine engine, Settings settings) {
-        this(engine, Limits.of(settings, engine), new SharedTimer());
+        this(engine, Limits.of(settings, engine), new SharedTimer(), _ -> {});
+    }
+
+    /// The same, with a listener for writes that are refused as overloaded.
+    public Calls telling(IntConsumer listener) {
+        return new Calls(engine, limits, timer, listener);
     }
 
     /// Waits until the local state holds all that a read must see.
@@ -37,6 +46,15 @@ public record Calls(Engine engine, Limits limits, SharedTimer timer) {
             } finally {
                 barrier.cancel(false);
             }
+        }
+    }
+
+    /// Waits until the local state holds every acknowledged write, before another is proposed.
+    public void awaitBarrierToWrite(Context context) {
+        try {
+            awaitBarrier(context.reading(Consistency.STRONG));
+        } catch (ConcordException.Timeout | ConcordException.Unavailable e) {
+            throw unsent(context.timeout());
         }
     }
 
@@ -52,22 +70,42 @@ public record Calls(Engine engine, Limits limits, SharedTimer timer) {
                                         e instanceof TimeoutException ? unread(timeout) : e));
     }
 
+    /// Proposes the command of a request, with its permit, and waits for its answer.
+    <R> R write(Command command, Function<Reply, R> answer, Context context) {
+        return write(permitted(command, context), answer, context.timeout());
+    }
+
+    private static Command permitted(Command command, Context context) {
+        Permit permit = context.permit();
+        return permit == null ? command : new Command.Permitted(permit, command);
+    }
+
     /// Proposes a command and waits for its answer.
     public <R> R write(Command command, Function<Reply, R> answer, Duration timeout) {
         long start = System.nanoTime();
         var pending = new Pending<>(command, answer, null);
-        limits.check(pending);
-        engine.propose(pending, timeout.toNanos());
+        propose(pending, timeout.toNanos());
         return await(pending, timeout, start, pending);
     }
 
     /// Proposes a command asynchronously. Blocks only while the write queue is full.
     <R> CompletableFuture<R> propose(
-            Command command, Function<Reply, R> answer, Duration timeout, long patienceNanos) {
-        var pending = new Pending<>(command, answer, timeout);
-        limits.check(pending);
-        engine.propose(pending, patienceNanos);
+            Command command, Function<Reply, R> answer, Context context, long patienceNanos) {
+        var pending = new Pending<>(permitted(command, context), answer, context.timeout());
+        propose(pending, patienceNanos);
         return pending;
+    }
+
+    private void propose(Pending<?> pending, long patienceNanos) {
+        limits.check(pending);
+        try {
+            engine.propose(pending, patienceNanos);
+        } catch (ConcordException.Overloaded e) {
+            if (pending.addsData()) {
+                overloaded.accept(pending.length());
+            }
+            throw e;
+        }
     }
 
     /// The failure of a read that timed out, distinguishing a missing leader from slowness.
@@ -82,9 +120,12 @@ public record Calls(Engine engine, Limits limits, SharedTimer timer) {
 
     /// Withdraws a write that timed out, if possible, and returns its failure.
     private ConcordException unanswered(Pending<?> pending, Duration timeout) {
-        if (!engine.withdraw(pending)) {
-            return ConcordException.Timeout.ofWrite(timeout);
-        }
+        return engine.withdraw(pending)
+                ? unsent(timeout)
+                : ConcordException.Timeout.ofWrite(timeout);
+    }
+
+    private ConcordException unsent(Duration timeout) {
         return engine.status()
                 .problem()
                 .<ConcordException>map(

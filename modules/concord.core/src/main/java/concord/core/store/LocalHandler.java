@@ -132,7 +132,7 @@ public final class LocalHandler implements Handler {
     }
 
     private Lease lease(Command command, Context context) {
-        return calls.write(command, reply -> ((Reply.Leased) reply).lease(), context.timeout());
+        return calls.write(command, reply -> ((Reply.Leased) reply).lease(), context);
     }
 
     private Object answer(IndexRequest<?> request, Context context) {
@@ -232,7 +232,7 @@ public final class LocalHandler implements Handler {
     }
 
     private Changed change(Command command, Context context) {
-        return calls.write(command, LocalHandler::changed, context.timeout());
+        return calls.write(command, LocalHandler::changed, context);
     }
 
     /// The count and revision of a reply.

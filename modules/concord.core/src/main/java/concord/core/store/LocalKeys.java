@@ -59,7 +59,7 @@ final class LocalKeys {
     Object answer(KeyRequest<?> request, Context context) {
         return switch (request) {
             case KeyRequest.Update<?> write ->
-                    calls.write(command(write), LocalKeys::answer, context.timeout());
+                    calls.write(command(write), LocalKeys::answer, context);
             case KeyRequest.Read(Key key) -> read(key, context);
             case KeyRequest.ExecuteAll(List<Operation> operations) -> execute(operations, context);
             case KeyRequest.ReadAt(Key key, long revision) -> readAt(key, revision, context);
@@ -115,7 +115,7 @@ final class LocalKeys {
                     calls.propose(
                             command(write),
                             LocalKeys::answer,
-                            context.timeout(),
+                            context,
                             waitsForRoom ? context.timeout().toNanos() : 0);
             case KeyRequest.Read(Key key) ->
                     calls.barrier(context).thenApply(_ -> Optional.ofNullable(machine.get(key)));
@@ -185,8 +185,7 @@ final class LocalKeys {
                     "a search text is empty, which would delete every key. If that is meant,"
                             + " leave it out");
         }
-        return calls.write(
-                new Command.DeleteWhere(query), LocalHandler::changed, context.timeout());
+        return calls.write(new Command.DeleteWhere(query), LocalHandler::changed, context);
     }
 
     private Watcher follow(Watch watch, Context context) {
@@ -219,8 +218,7 @@ final class LocalKeys {
             throw new ConcordException.InvalidRequest(
                     "revision is " + revision + "; it must be from 0 to the newest, " + newest);
         }
-        Changed done =
-                calls.write(new Command.Tick(revision), LocalHandler::changed, context.timeout());
+        Changed done = calls.write(new Command.Tick(revision), LocalHandler::changed, context);
         return new KeyRequest.Compacted(machine.oldestRevision(), done.revision());
     }
 

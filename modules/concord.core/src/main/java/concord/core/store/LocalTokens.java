@@ -53,7 +53,7 @@ public record LocalTokens(Calls calls, StoreMachine machine, Supplier<Instant> c
 
     /// Makes a token whose secret is known already.
     public Token create(AccessCommand.CreateToken command, Context context) {
-        return calls.write(command, reply -> ((Reply.Tokened) reply).token(), context.timeout());
+        return calls.write(command, reply -> ((Reply.Tokened) reply).token(), context);
     }
 
     Optional<Token> get(String id, Context context) {
@@ -77,8 +77,6 @@ public record LocalTokens(Calls calls, StoreMachine machine, Supplier<Instant> c
 
     Changed revoke(String id, Context context) {
         return calls.write(
-                new AccessCommand.RevokeToken(Secrets.id(id)),
-                LocalHandler::changed,
-                context.timeout());
+                new AccessCommand.RevokeToken(Secrets.id(id)), LocalHandler::changed, context);
     }
 }

@@ -1,7 +1,6 @@
 package concord.core.guard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,8 +48,8 @@ class LoginsTest {
     @Test
     void everybodyIsWhereNoTokenIsWanted() {
         try (Concord concord = Concord.inMemory()) {
-            assertSame(concord.access(), concord.admit(Optional.empty(), HERE));
-            assertSame(concord.access(), concord.admit(Optional.of("anything"), HERE));
+            assertEquals(List.of(), concord.admit(Optional.empty(), HERE).tokens().list());
+            assertEquals(List.of(), concord.admit(Optional.of("anything"), HERE).tokens().list());
         }
     }
 

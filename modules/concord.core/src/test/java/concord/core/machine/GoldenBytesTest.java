@@ -41,6 +41,7 @@ import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.request.Attribute;
+import concord.core.request.Permit;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.spi.Origin;
 import concord.core.value.StoredValue;
@@ -56,6 +57,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -173,6 +175,32 @@ class GoldenBytesTest {
                 new Command.Transact(Txn.of().otherwise(new CountedRange(range.limit(2).at(3)))));
         commands.put("nested", new Command.Transact(Txn.of(Txn.of(Get.of(key)))));
         return commands;
+    }
+
+    @Test
+    void permitsOfFormat6() throws IOException {
+        TokenHash hash = TokenHash.of("secret");
+        Token token =
+                new Token(hash.id(), "app", List.of("editor"), Instant.EPOCH, Optional.empty());
+        Map<String, Command> commands = new LinkedHashMap<>();
+        Command renewal = new Command.KeepAlive(9);
+        commands.put("anonymous", new Command.Permitted(Permit.ANONYMOUS, renewal));
+        commands.put(
+                "token",
+                new Command.Permitted(
+                        Objects.requireNonNull(
+                                AccessTable.EMPTY.with(token, hash).permit(hash.id())),
+                        renewal));
+        commands.put(
+                "attributes",
+                new Command.Permitted(
+                        new Attributes()
+                                .table()
+                                .with("users", Attribute.UNSET.next(new byte[] {1}, true))
+                                .permit(),
+                        renewal));
+        assertGolden("command-format-6-permits.txt", commands, Map.of());
+        commands.forEach((name, command) -> assertEquals(6, command.format(), name));
     }
 
     @Test

@@ -186,6 +186,7 @@ final class Model {
                 } while (leases.containsKey(revision));
                 yield grant(revision, ttlMillis);
             }
+            case Command.Permitted _ -> throw new AssertionError("permits are not modelled");
             case Command.KeepAlive(long id) ->
                     leases.containsKey(id)
                             ? grant(id, leases.get(id).ttl().toMillis())

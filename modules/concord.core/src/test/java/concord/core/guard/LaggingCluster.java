@@ -1,0 +1,119 @@
+package concord.core.guard;
+
+import concord.core.Cluster;
+import concord.core.Consistency;
+import concord.core.Role;
+import concord.core.Settings;
+import concord.core.machine.StoreMachine;
+import concord.core.member.LocalMember;
+import concord.core.observe.Observers;
+import concord.core.spi.Engine;
+import concord.core.spi.Position;
+import concord.core.spi.Proposal;
+import concord.core.spi.Surroundings;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// Two members that share a log. Each applies the other's entries as late as it may: at a read
+/// barrier, or before an entry of its own.
+final class LaggingCluster implements AutoCloseable {
+
+    private final List<ByteBuffer> log = new ArrayList<>();
+    private final int format;
+    final LocalMember leader;
+    final LocalMember follower;
+
+    /// The number of barriers that were not `eventual`.
+    int barriers;
+
+    /// @param format the newest command format that all members read
+    LaggingCluster(int format) {
+        this.format = format;
+        this.leader = member();
+        this.follower = member();
+    }
+
+    private LocalMember member() {
+        return new LocalMember(
+                Settings.defaults(),
+                new Observers(List.of()),
+                Surroundings.REAL,
+                Optional.empty(),
+                (_, machine, _) -> new Lagging(machine));
+    }
+
+    private final class Lagging implements Engine {
+
+        private final StoreMachine machine;
+        private int applied;
+
+        Lagging(StoreMachine machine) {
+            this.machine = machine;
+        }
+
+        private Position next() {
+            return new Position(1, ++applied, timeMillis());
+        }
+
+        private void catchUp() {
+            while (applied < log.size()) {
+                ByteBuffer entry = log.get(applied).duplicate();
+                machine.apply(next(), format, entry);
+            }
+        }
+
+        @Override
+        public void propose(Proposal proposal, long patienceNanos) {
+            if (proposal.format() > format) {
+                throw new AssertionError("a member cannot read format " + proposal.format());
+            }
+            catchUp();
+            ByteBuffer entry = ByteBuffer.allocate(proposal.length());
+            proposal.writeTo(entry);
+            log.add(entry.flip());
+            machine.apply(next(), format, List.of(proposal));
+            proposal.complete();
+        }
+
+        @Override
+        public CompletableFuture<Void> barrier(Consistency level) {
+            if (level != Consistency.EVENTUAL) {
+                barriers++;
+                catchUp();
+            }
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public boolean withdraw(Proposal proposal) {
+            return false;
+        }
+
+        @Override
+        public long timeMillis() {
+            return 1;
+        }
+
+        @Override
+        public EngineStatus status() {
+            return new EngineStatus(Role.FOLLOWER, Optional.of("a"), 1, 0, 0, Optional.empty());
+        }
+
+        @Override
+        public Cluster cluster() {
+            throw new AssertionError("the members were asked for");
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Override
+    public void close() {
+        leader.close();
+        follower.close();
+    }
+}
