@@ -3,6 +3,7 @@ package concord.core.recipe;
 import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Entry;
+import concord.core.Key;
 import concord.core.Page;
 import concord.core.Put;
 import concord.core.Range;
@@ -11,6 +12,7 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import java.time.Duration;
+import java.util.List;
 
 /// A distributed barrier that blocks processes until a given number of them have arrived. It is
 /// single-use: once it has opened, later arrivals pass immediately. Use a new name for each round.
@@ -45,29 +47,38 @@ public final class Barrier {
     /// @return false on timeout, after which this process is not counted
     public boolean await(Duration patience) {
         long deadline = QueueEntry.deadline(patience);
-        try (KeptLease lease = KeptLease.grant(store, ttl)) {
-            store.put(Put.of(prefix + lease.id(), Value.json("null")).lease(lease.id()));
-            while (true) {
-                Page page =
-                        store.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
-                if (isOpen(page)) {
-                    return true;
-                }
-                Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                if (!left.isPositive() || !isChanged(page.revision() + 1, left)) {
-                    return false;
-                }
+        while (true) {
+            try (KeptLease lease = KeptLease.grant(store, ttl)) {
+                Key own = Key.of(prefix + lease.id());
+                store.put(Put.of(own, Value.json("null")).lease(lease.id()));
+                List<Key> keys;
+                do {
+                    Page page =
+                            store.list(
+                                    Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
+                    keys =
+                            page.entries().stream()
+                                    .filter(entry -> QueueEntry.belongsTo(prefix, entry))
+                                    .map(Entry::key)
+                                    .toList();
+                    if (isOpen(keys)) {
+                        return true;
+                    }
+                    Duration left = Duration.ofNanos(deadline - System.nanoTime());
+                    if (!left.isPositive()
+                            || (keys.contains(own) && !isChanged(page.revision() + 1, left))) {
+                        return false;
+                    }
+                } while (keys.contains(own)); // a party that has lost its key arrives again
             }
         }
     }
 
-    private boolean isOpen(Page page) {
-        for (Entry entry : page.entries()) {
-            if (entry.key().toString().equals(opened)) {
-                return true;
-            }
+    private boolean isOpen(List<Key> keys) {
+        if (keys.contains(Key.of(opened))) {
+            return true;
         }
-        if (page.entries().size() < parties) {
+        if (keys.size() < parties) {
             return false;
         }
         store.put(Put.of(opened, Value.of(parties)).when(Condition.ABSENT));

@@ -28,13 +28,12 @@ public final class Candidacy implements AutoCloseable {
         this.onWon = onWon;
         this.onLost = onLost;
         this.thread =
-                Thread.ofVirtual()
-                        .name("concord-candidate " + candidate)
-                        .unstarted(() -> campaign(election, candidate));
+                Background.thread(
+                        "concord-candidate " + candidate, () -> campaign(election, candidate));
         thread.start();
     }
 
-    /// Returns whether this candidate is certain to lead, as [Leadership#isHeld] does.
+    /// Returns whether this candidate leads, as [Leadership#isHeld] does.
     public boolean isLeader() {
         Leadership leadership = current;
         return leadership != null && leadership.isHeld();

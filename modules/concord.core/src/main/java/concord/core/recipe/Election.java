@@ -18,8 +18,7 @@ public final class Election {
 
     /// Creates a handle to the named election.
     ///
-    /// @param name the name; its keys are stored under `elections/NAME/`, so no other election may
-    ///   be named `NAME/…`, or its candidates would be counted in this one
+    /// @param name the name; its keys are stored under `elections/NAME/`
     /// @param ttl how long a dead leader retains leadership
     public Election(Store store, String name, Duration ttl) {
         this.store = store;
@@ -68,9 +67,7 @@ public final class Election {
             return queued.revision();
         }
 
-        /// Returns whether leadership is certain to be held. This turns false once no keep-alive
-        /// has been acknowledged for the TTL, by the local clock, which is before another candidate
-        /// can be elected.
+        /// Returns whether leadership is held, with the guarantees of [Lock.Held#isHeld].
         public boolean isHeld() {
             return queued.isKept();
         }

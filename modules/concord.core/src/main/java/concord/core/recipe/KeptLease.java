@@ -7,6 +7,8 @@ import concord.core.Lease;
 import concord.core.Store;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
 
 /// A lease that is renewed automatically until closed. Its keys live as long as this process and
 /// expire within the TTL after it dies.
@@ -18,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 /// ```
 ///
 /// The lease is considered lost once no keep-alive has been acknowledged for the TTL, by the local
-/// clock alone. A partitioned holder therefore detects the loss before another process can take
-/// over.
+/// clock alone. A partitioned holder therefore detects the loss before the lease expires. If the
+/// lease is revoked, or the store is restored without it, the next keep-alive detects that.
 public final class KeptLease implements AutoCloseable {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
@@ -29,23 +31,40 @@ public final class KeptLease implements AutoCloseable {
     private static final int CLOCK_MARGIN = 100;
 
     private static final long SHORTEST_CALL_NANOS = 1_000_000;
-    private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+    private static final long FIRST_RETRY_NANOS = 100_000_000;
+
+    private enum End {
+        CLOSED,
+        LOST
+    }
 
     private final Store store;
     private final Lease lease;
-    private final Thread keeper;
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final long ttlNanos;
+    private final long periodNanos;
+    private final CompletableFuture<End> end = new CompletableFuture<>();
 
-    private volatile boolean closed;
-
-    /// The [System#nanoTime] until which the lease is certain to be valid.
+    /// The [System#nanoTime] until which the lease cannot expire.
     private volatile long keptUntil;
+
+    private volatile Predicate<Store> required = _ -> true;
+    private volatile Future<?> renewal;
+
+    /// Separate from the renewal, whose call may return late.
+    private volatile Future<?> expiry;
 
     private KeptLease(Store store, Lease lease, long asked) {
         this.store = store;
         this.lease = lease;
-        this.keptUntil = livesUntil(asked, lease);
-        this.keeper = Thread.ofVirtual().name("concord-keep " + lease.id()).start(this::keepAlive);
+        this.ttlNanos = Math.min(NANOSECONDS.convert(lease.ttl()), LONGEST_NANOS);
+        this.periodNanos = ttlNanos / 3;
+        this.keptUntil = livesUntil(asked);
+        this.renewal = Background.after(left() / 3, this::renew);
+        this.expiry = Background.after(left(), this::expire);
+        onEnd(() -> {
+            renewal.cancel(false);
+            expiry.cancel(false);
+        });
     }
 
     /// Grants a lease and starts renewing it.
@@ -58,9 +77,8 @@ public final class KeptLease implements AutoCloseable {
 
     /// Returns the time until which a lease granted or renewed after `asked` is certain to be
     /// valid.
-    private static long livesUntil(long asked, Lease lease) {
-        long ttl = Math.min(NANOSECONDS.convert(lease.ttl()), LONGEST_NANOS);
-        return asked + ttl - ttl / CLOCK_MARGIN;
+    private long livesUntil(long asked) {
+        return asked + ttlNanos - ttlNanos / CLOCK_MARGIN;
     }
 
     /// Returns the lease id, for attaching keys.
@@ -68,43 +86,71 @@ public final class KeptLease implements AutoCloseable {
         return lease.id();
     }
 
-    /// Returns whether the lease is certain to be valid. Once false, it stays false.
+    /// Returns whether the lease cannot have expired and is not known to be gone. Once false, it
+    /// stays false.
     public boolean isHeld() {
-        return !closed && !lost.isDone() && System.nanoTime() - keptUntil < 0;
+        if (left() == 0) {
+            lose(); // so that a late keep-alive cannot take this answer back
+        }
+        return !end.isDone();
     }
 
     /// Registers an action to run on its own thread when the lease is lost, or immediately if it
     /// already is. Closing does not trigger it.
     public void onLost(Runnable action) {
-        var _ = lost.thenRunAsync(action, Thread::startVirtualThread);
+        Thread thread = Background.thread("concord-lost " + lease.id(), action);
+        onEnd(() -> {
+            if (end.join() == End.LOST) {
+                thread.start();
+            }
+        });
     }
 
-    private void keepAlive() {
-        long pause = NANOSECONDS.convert(lease.ttl().dividedBy(3));
-        long next = pause;
+    /// Registers an action, which must not block, for when the lease is lost or closed.
+    void onEnd(Runnable action) {
+        var _ = end.thenRun(action);
+    }
+
+    /// Makes each renewal check a condition, and lose the lease if it is false.
+    void require(Predicate<Store> condition) {
+        required = condition;
+    }
+
+    /// Gives the lease up as lost, unless it has ended.
+    void lose() {
+        if (end.complete(End.LOST)) {
+            releaseAfter(0); // the store may still have it
+        }
+    }
+
+    private void renew() {
+        long asked = System.nanoTime();
+        if (!isHeld()) {
+            return;
+        }
+        long limit = Math.max(SHORTEST_CALL_NANOS, Math.min(periodNanos, left()));
+        long pause = periodNanos;
         try {
-            while (true) {
-                Thread.sleep(Duration.ofNanos(Math.min(next, left())));
-                long asked = System.nanoTime();
-                if (left() == 0) {
-                    break;
-                }
-                Duration limit =
-                        Duration.ofNanos(Math.max(SHORTEST_CALL_NANOS, Math.min(pause, left())));
-                try {
-                    keptUntil =
-                            livesUntil(asked, store.timeout(limit).leases().keepAlive(lease.id()));
-                    next = pause;
-                } catch (ConcordException.NotFound e) {
-                    break;
-                } catch (ConcordException e) {
-                    next = pause / 4; // the lease may outlast the outage
-                }
+            Store hurried = store.timeout(Duration.ofNanos(limit));
+            hurried.leases().keepAlive(lease.id());
+            if (required.test(hurried)) {
+                keptUntil = livesUntil(asked);
+            } else {
+                lose();
             }
-            lost.complete(null);
-            release(); // the lease may outlive the local estimate
-        } catch (InterruptedException e) {
-            // interrupted by close()
+        } catch (ConcordException.NotFound e) {
+            lose();
+        } catch (ConcordException e) {
+            pause = periodNanos / 4; // the lease may outlast the outage
+        }
+        if (isHeld()) {
+            renewal = Background.after(pause, this::renew);
+        }
+    }
+
+    private void expire() {
+        if (isHeld()) {
+            expiry = Background.after(left(), this::expire);
         }
     }
 
@@ -116,18 +162,12 @@ public final class KeptLease implements AutoCloseable {
     /// the background until it succeeds or the lease expires.
     @Override
     public void close() {
-        closed = true;
-        keeper.interrupt();
-        release();
-    }
-
-    /// Revokes the lease even on an interrupted thread, since interruption is a common reason to
-    /// release it.
-    private void release() {
+        end.complete(End.CLOSED);
+        // Interruption is a common reason to release a lease, and must not prevent it.
         boolean wasInterrupted = Thread.interrupted();
         try {
             if (!isRevoked()) {
-                Thread.ofVirtual().name("concord-release " + lease.id()).start(this::releaseLater);
+                releaseAfter(FIRST_RETRY_NANOS);
             }
         } finally {
             if (wasInterrupted) {
@@ -137,19 +177,15 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /// Retries with exponential backoff until the lease is revoked or has expired.
-    private void releaseLater() {
-        try {
-            Duration pause = FIRST_RETRY;
-            for (Duration left = lease.ttl(); left.isPositive(); left = left.minus(pause)) {
-                Thread.sleep(pause);
-                if (isRevoked()) {
-                    return;
-                }
-                pause = pause.multipliedBy(2);
-            }
-        } catch (InterruptedException e) {
-            // the lease will expire
-        }
+    private void releaseAfter(long pauseNanos) {
+        var _ =
+                Background.after(
+                        pauseNanos,
+                        () -> {
+                            if (!isRevoked() && pauseNanos < ttlNanos / 2) {
+                                releaseAfter(Math.max(FIRST_RETRY_NANOS, 2 * pauseNanos));
+                            }
+                        });
     }
 
     /// Revokes the lease.

@@ -27,8 +27,7 @@ public final class Lock {
 
     /// Creates a handle to the named lock.
     ///
-    /// @param name the name; its keys are stored under `locks/NAME/`, so no other lock may be named
-    ///   `NAME/…`, or its holder and waiters would be counted in this one
+    /// @param name the name; its keys are stored under `locks/NAME/`
     /// @param ttl how long the lock stays held after the holder's process dies
     public Lock(Store store, String name, Duration ttl) {
         this(store, name, ttl, "");
@@ -69,8 +68,9 @@ public final class Lock {
     }
 
     /// Returns a reentrant, thread-owned view of this lock, to be shared by the threads of this
-    /// process. Its `unlock` throws [IllegalStateException] if the lock was lost, because another
-    /// process may have held it in the meantime.
+    /// process. If the lock was lost, locking it again and the last `unlock` throw
+    /// [IllegalStateException], because another process may have held it in the meantime. That
+    /// `unlock` still ends the hold.
     public java.util.concurrent.locks.Lock forThreads() {
         return new ThreadLock(this);
     }
@@ -89,9 +89,12 @@ public final class Lock {
             return queued.revision();
         }
 
-        /// Returns whether the lock is certain to be held. This turns false once no keep-alive has
-        /// been acknowledged for the TTL, by the local clock, which is before another process can
-        /// acquire it.
+        /// Returns whether the lock cannot have expired and is not known to be gone. Once false, it
+        /// stays false.
+        ///
+        /// It turns false by the local clock before the TTL lets another process acquire the lock.
+        /// If the key is deleted, the lease revoked or the store restored, it turns false only
+        /// afterwards, within one TTL and usually at once. Only [#token] protects in between.
         public boolean isHeld() {
             return queued.isKept();
         }

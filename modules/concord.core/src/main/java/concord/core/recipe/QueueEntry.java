@@ -64,16 +64,23 @@ final class QueueEntry implements AutoCloseable {
     /// Joins a queue in which only some predecessors block this entry.
     static Optional<QueueEntry> acquire(
             Store store, String prefix, Value value, Duration ttl, Queue queue, Duration patience) {
-        QueueEntry queued = take(store, queue, prefix, value, ttl);
+        KeptLease lease = KeptLease.grant(store, ttl);
         boolean held = false;
         try {
-            held = queued.await(patience);
-            return held ? Optional.of(queued) : Optional.empty();
+            Key key = Key.of(prefix + "%016x".formatted(lease.id()) + queue.mark);
+            long revision = store.put(Put.of(key, value).lease(lease.id())).revision();
+            var queued = new QueueEntry(store, queue, prefix, key, lease, revision);
+            held = queued.await(patience) && lease.isHeld();
+            if (!held) {
+                return Optional.empty();
+            }
+            KeyWatch.start(store, key, lease);
+            return Optional.of(queued);
         } catch (ConcordException.NotFound e) {
             return Optional.empty(); // this process was paused for longer than the TTL
         } finally {
             if (!held) {
-                queued.close();
+                lease.close(); // a put that failed may have taken effect anyway
             }
         }
     }
@@ -81,24 +88,16 @@ final class QueueEntry implements AutoCloseable {
     /// Returns the value at the head of a queue, if any.
     static Optional<Value> first(Store store, String prefix) {
         try (Stream<Entry> entries = store.stream(Range.prefix(prefix))) {
-            return entries.min(comparingLong(Entry::createRevision)).map(Entry::value);
+            return entries.filter(entry -> belongsTo(prefix, entry))
+                    .min(comparingLong(Entry::createRevision))
+                    .map(Entry::value);
         }
     }
 
-    private static QueueEntry take(
-            Store store, Queue queue, String prefix, Value value, Duration ttl) {
-        KeptLease lease = KeptLease.grant(store, ttl);
-        Key key = Key.of(prefix + "%016x".formatted(lease.id()) + queue.mark);
-        boolean taken = false;
-        try {
-            long revision = store.put(Put.of(key, value).lease(lease.id())).revision();
-            taken = true;
-            return new QueueEntry(store, queue, prefix, key, lease, revision);
-        } finally {
-            if (!taken) {
-                lease.close(); // the put may have taken effect anyway
-            }
-        }
+    /// Whether an entry under a prefix belongs to that name, and not to a longer one: `orders/1`
+    /// keeps its keys under the prefix of `orders`.
+    static boolean belongsTo(String prefix, Entry entry) {
+        return entry.key().text().filter(key -> key.indexOf('/', prefix.length()) < 0).isPresent();
     }
 
     /// Returns the create revision, which is greater than that of every predecessor.
@@ -106,7 +105,7 @@ final class QueueEntry implements AutoCloseable {
         return revision;
     }
 
-    /// Returns whether the entry is certain to still exist.
+    /// Returns whether the entry cannot have expired and is not known to be gone.
     boolean isKept() {
         return lease.isHeld();
     }
@@ -131,6 +130,7 @@ final class QueueEntry implements AutoCloseable {
             Page page = store.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
             List<Entry> ahead =
                     page.entries().stream()
+                            .filter(entry -> belongsTo(prefix, entry))
                             .filter(entry -> entry.createRevision() < revision)
                             .filter(entry -> queue.counts.test(entry.key().toString()))
                             .toList();

@@ -43,7 +43,8 @@ public final class RateLimiter {
     ///
     /// @return zero on success, otherwise the time to wait before retrying
     public Duration tryAcquire(String subject) {
-        String key = prefix + subject;
+        // With a slash of its own, a subject could have the key of a limiter with a longer name.
+        String key = prefix + subject.replace("%", "%25").replace("/", "%2F");
         while (true) {
             Optional<Entry> entry = store.get(key);
             double now = store.now().toEpochMilli();

@@ -22,8 +22,7 @@ public final class ReadWriteLock {
 
     /// Creates a handle to the named lock.
     ///
-    /// @param name the name; its keys are stored under `rwlocks/NAME/`, so no other read-write lock
-    ///   may be named `NAME/…`
+    /// @param name the name; its keys are stored under `rwlocks/NAME/`
     /// @param ttl how long the lock stays held after a holder's process dies
     public ReadWriteLock(Store store, String name, Duration ttl) {
         this.store = store;

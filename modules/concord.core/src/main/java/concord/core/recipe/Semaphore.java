@@ -16,8 +16,7 @@ public final class Semaphore {
 
     /// Creates a handle to the named semaphore.
     ///
-    /// @param name the name; its keys are stored under `semaphores/NAME/`, so no other semaphore
-    ///   may be named `NAME/…`, or its holders and waiters would be counted in this one
+    /// @param name the name; its keys are stored under `semaphores/NAME/`
     /// @param permits the maximum number of concurrent holders; must be the same in every process
     /// @param ttl how long a permit stays held after the holder's process dies
     /// @throws ConcordException.InvalidRequest if `permits` is less than 1
@@ -50,9 +49,7 @@ public final class Semaphore {
             this.queued = queued;
         }
 
-        /// Returns whether the permit is certain to be held. This turns false once no keep-alive
-        /// has been acknowledged for the TTL, by the local clock, which is before another process
-        /// can acquire it.
+        /// Returns whether the permit is held, with the guarantees of [Lock.Held#isHeld].
         public boolean isHeld() {
             return queued.isKept();
         }

@@ -18,8 +18,12 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
     /// Tracks the owning thread and its hold count.
     private final ReentrantLock threads = new ReentrantLock();
 
-    /// Guarded by `threads`.
-    private Optional<Lock.Held> held = Optional.empty();
+    /// The owner's hold. It refers to this lock, so a registry that refers to locks weakly cannot
+    /// forget one that a thread has yet to unlock.
+    @SuppressWarnings("ThreadLocalUsage") // one per lock, and removed by the last unlock
+    private final ThreadLocal<Hold> hold = new ThreadLocal<>();
+
+    private record Hold(ThreadLock of, Lock.Held held) {}
 
     ThreadLock(Lock lock) {
         this.lock = lock;
@@ -67,7 +71,11 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
         }
         boolean locked = false;
         try {
-            locked = threads.getHoldCount() > 1 || isAcquired(end);
+            boolean again = threads.getHoldCount() > 1;
+            if (again && !hold.get().held().isHeld()) {
+                throw lost("locked again"); // on false, a caller would keep its outer hold
+            }
+            locked = again || isAcquired(end);
             return locked;
         } finally {
             if (!locked) {
@@ -78,7 +86,9 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
 
     private boolean isAcquired(long end) throws InterruptedException {
         try {
-            held = lock.acquire(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+            Optional<Lock.Held> held =
+                    lock.acquire(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+            held.ifPresent(it -> hold.set(new Hold(this, it)));
             return held.isPresent();
         } catch (ConcordException e) {
             if (Thread.interrupted()) {
@@ -97,17 +107,23 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
         }
         boolean lost = false;
         if (threads.getHoldCount() == 1) {
-            Lock.Held last = held.orElseThrow();
+            Lock.Held last = hold.get().held();
             lost = !last.isHeld();
-            held = Optional.empty();
+            hold.remove();
             last.close();
         }
         threads.unlock();
         if (lost) {
-            throw new IllegalStateException(
-                    "the lock was lost before it was unlocked, because no server answered within"
-                            + " its TTL: another process may have held it since");
+            throw lost("unlocked");
         }
+    }
+
+    private static IllegalStateException lost(String action) {
+        return new IllegalStateException(
+                "the lock was lost before it was "
+                        + action
+                        + ", because no server answered within its TTL or its key was removed:"
+                        + " another process may have held it since");
     }
 
     /// Unsupported, because waiters would have to be signalled across processes.

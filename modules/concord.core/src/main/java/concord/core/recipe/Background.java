@@ -1,0 +1,46 @@
+package concord.core.recipe;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+
+/// The threads of all recipes, which end when they are idle.
+///
+/// They are platform threads. Virtual threads are not preempted, so an application that computes on
+/// all carriers would stop the renewal of its own locks, and the news of their loss.
+final class Background {
+
+    private static final long IDLE_SECONDS = 60;
+
+    /// Grows as needed, so that a store that does not respond delays no task of another.
+    private static final Executor WORKERS =
+            Executors.newCachedThreadPool(task -> thread("concord-keep", task));
+
+    private static final ScheduledThreadPoolExecutor TIMER = timer();
+
+    private Background() {}
+
+    private static ScheduledThreadPoolExecutor timer() {
+        var timer = new ScheduledThreadPoolExecutor(1, task -> thread("concord-keep-timer", task));
+        timer.setRemoveOnCancelPolicy(true);
+        timer.setKeepAliveTime(IDLE_SECONDS, SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        return timer;
+    }
+
+    /// Returns an unstarted thread that does not keep the JVM alive.
+    static Thread thread(String name, Runnable task) {
+        return Thread.ofPlatform().daemon().name(name).unstarted(task);
+    }
+
+    /// Runs a task, which may block, after a delay.
+    ///
+    /// @return the means to cancel it before it starts
+    static Future<?> after(long nanos, Runnable task) {
+        return TIMER.schedule(() -> WORKERS.execute(task), nanos, NANOSECONDS);
+    }
+}
