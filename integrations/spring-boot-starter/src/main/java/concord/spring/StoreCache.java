@@ -30,7 +30,8 @@ final class StoreCache extends AbstractValueAdaptingCache {
     StoreCache(String name, Store store, Duration ttl) {
         super(true);
         this.name = name;
-        this.prefix = "cache/" + name + "/";
+        // With a slash of its own, a name would share its keys with a shorter one.
+        this.prefix = "cache/" + name.replace("%", "%25").replace("/", "%2F") + "/";
         this.store = store;
         this.ttl = ttl;
     }

@@ -16,7 +16,8 @@ public final class StoreLockRegistry implements LockRegistry<Lock> {
     private final Store store;
     private final Duration ttl;
 
-    /// One lock instance per key for as long as it is referenced, which reentrancy requires.
+    /// One lock instance per key for as long as it is referenced, which reentrancy requires. The
+    /// thread that holds a lock refers to it.
     private final Map<String, WeakReference<Lock>> locks = new HashMap<>();
 
     private int clearedAt = FIRST_CLEARED;

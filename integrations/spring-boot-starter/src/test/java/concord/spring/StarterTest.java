@@ -170,4 +170,17 @@ class StarterTest {
                     assertFalse(cache.invalidate());
                 });
     }
+
+    @Test
+    void a_cache_shares_nothing_with_the_names_below_it() {
+        try (Concord concord = Concord.inMemory()) {
+            var caches = new StoreCacheManager(concord.store(), Duration.ofMinutes(1));
+            Cache inner = caches.getCache("prices/eu");
+            inner.put("tea", 7);
+            assertNull(caches.getCache("prices").get("eu/tea"));
+            assertNull(caches.getCache("prices%2Feu").get("tea"));
+            caches.getCache("prices").clear();
+            assertEquals(7, inner.get("tea", Integer.class));
+        }
+    }
 }

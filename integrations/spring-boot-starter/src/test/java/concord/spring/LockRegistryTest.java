@@ -1,0 +1,96 @@
+package concord.spring;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.Put;
+import concord.core.Range;
+import concord.core.Store;
+import concord.core.Value;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.integration.leader.Context;
+import org.springframework.integration.leader.DefaultCandidate;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+
+/// Spring Integration's locks and leader election on a store.
+class LockRegistryTest {
+
+    private static final Duration TTL = Duration.ofMinutes(1);
+
+    private final Concord concord = Concord.inMemory();
+    private final Store store = concord.store();
+    private final StoreLockRegistry registry = new StoreLockRegistry(store, TTL);
+
+    @AfterEach
+    void close() {
+        concord.close();
+    }
+
+    @Test
+    void a_leader_that_lost_its_lock_resigns_and_is_elected_again() throws InterruptedException {
+        BlockingQueue<String> events = new LinkedBlockingQueue<>();
+        var initiator =
+                new LockRegistryLeaderInitiator(
+                        registry,
+                        new DefaultCandidate("a", "leader") {
+                            @Override
+                            public void onGranted(Context context) {
+                                events.add("granted");
+                            }
+
+                            @Override
+                            public void onRevoked(Context context) {
+                                events.add("revoked");
+                            }
+                        });
+        initiator.setHeartBeatMillis(20);
+        initiator.start();
+        try {
+            assertEquals("granted", events.poll(20, SECONDS));
+            // A successor waits already, as after a pause of the leader.
+            long lost = store.leases().list().getFirst().id();
+            store.put("locks/leader/successor", Value.of("b"));
+            store.leases().revoke(lost);
+            assertEquals("revoked", events.poll(20, SECONDS));
+            assertFalse(initiator.getContext().isLeader());
+
+            store.delete("locks/leader/successor");
+            assertEquals("granted", events.poll(20, SECONDS));
+            assertTrue(initiator.getContext().isLeader());
+        } finally {
+            initiator.destroy();
+        }
+    }
+
+    @Test
+    void a_lock_is_remembered_exactly_while_it_is_held() {
+        assertTrue(registry.obtain("job").tryLock());
+        System.gc();
+        assertTrue(registry.obtain("job").tryLock());
+        registry.obtain("job").unlock();
+        System.gc();
+        var lock = new WeakReference<>(registry.obtain("job"));
+        registry.obtain("job").unlock();
+        assertEquals(0, store.count(Range.prefix("locks/")));
+        System.gc();
+        assertNull(lock.get());
+    }
+
+    @Test
+    void a_key_with_a_slash_blocks_only_itself_and_is_stored_as_release_0_1_stores_it() {
+        long lease = store.leases().grant(TTL).id();
+        store.put(Put.of("locks/orders/1/%016x".formatted(lease), Value.json("null")).lease(lease));
+        assertFalse(registry.obtain("orders/1").tryLock());
+        assertTrue(registry.obtain("orders").tryLock());
+        registry.obtain("orders").unlock();
+    }
+}
