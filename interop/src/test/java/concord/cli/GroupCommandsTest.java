@@ -8,6 +8,7 @@ import concord.core.Settings;
 import concord.core.Value;
 import concord.core.auth.Token;
 import concord.core.recipe.Lock;
+import concord.testkit.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -293,6 +295,25 @@ class GroupCommandsTest {
             concord.run("lock", "--wait", "0", "job", "touch", "started").ok();
             assertTrue(Files.exists(directory.resolve("started")));
             assertTrue(concord.run("lock", "job", "no-such-program").failed().contains("no-such"));
+        }
+    }
+
+    @Test
+    void a_lost_lock_ends_the_program_and_what_it_started() {
+        try (Commands concord = commands()) {
+            String script =
+                    "(trap 'touch ended; exit' TERM; touch started; sleep 30 & wait) & wait";
+            var running =
+                    CompletableFuture.supplyAsync(
+                            () -> concord.run("lock", "--ttl", "3s", "job", "sh", "-c", script));
+            Await.until("the program", () -> Files.exists(directory.resolve("started")));
+            var leases = concord.member().store().leases();
+            leases.revoke(leases.list().getFirst().id());
+
+            var ran = running.join();
+            assertEquals(75, ran.code(), ran.err());
+            assertTrue(ran.err().contains("the lock 'job' was lost"), ran.err());
+            assertTrue(Files.exists(directory.resolve("ended")));
         }
     }
 }

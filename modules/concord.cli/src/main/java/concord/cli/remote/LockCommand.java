@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `lock`: runs a program while holding a distributed lock.
@@ -79,8 +82,8 @@ final class LockCommand {
                 .complain(
                         "the lock '"
                                 + name
-                                + "' was lost: no server responded within its time to live. The"
-                                + " program was asked to terminate");
+                                + "' was lost: no server responded within its time to live, or"
+                                + " its key was removed. The program was asked to terminate");
         return NOT_HELD;
     }
 
@@ -99,7 +102,11 @@ final class LockCommand {
                     held.close();
                 });
         Runtime.getRuntime().addShutdownHook(atExit);
-        held.onLost(() -> end(process));
+        var over = new CountDownLatch(1);
+        held.onLost(over::countDown);
+        var _ = process.onExit().thenRun(over::countDown);
+        over.await();
+        end(process);
         int code = process.waitFor();
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
@@ -109,14 +116,21 @@ final class LockCommand {
         return code;
     }
 
+    /// Terminates a running program and its descendants, which would go on without the lock: a
+    /// shell does not pass the signal on.
     private static void end(Process process) {
-        process.destroy();
-        try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!process.isAlive()) {
+            return;
         }
+        List<ProcessHandle> all =
+                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        all.forEach(ProcessHandle::destroy);
+        CompletableFuture.allOf(
+                        all.stream()
+                                .map(ProcessHandle::onExit)
+                                .toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        all.forEach(ProcessHandle::destroyForcibly);
     }
 }
