@@ -1,12 +1,14 @@
 package concord.audit;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,5 +28,22 @@ class TrailLockTest {
             assertTrue(locks.contains(":" + inode + " "), locks);
         }
         TrailLock.acquire(directory).close();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_copy_by_the_owner_leaves_the_trail_locked(@TempDir Path directory) throws IOException {
+        try (var _ = TrailLock.acquire(directory)) {
+            Path file = Files.copy(directory.resolve("audit.lock"), directory.resolve("copy"));
+            Object inode = Files.getAttribute(file.resolveSibling("audit.lock"), "unix:ino");
+            assertTimeoutPreemptively(
+                    Duration.ofSeconds(20),
+                    () -> {
+                        while (!Files.readString(Path.of("/proc/locks"))
+                                .contains(":" + inode + " ")) {
+                            Thread.sleep(10);
+                        }
+                    });
+        }
     }
 }

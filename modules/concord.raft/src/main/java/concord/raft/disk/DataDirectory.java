@@ -2,6 +2,7 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.spi.ProcessLock;
 import concord.raft.form.Agreement;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Formation;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | file | content |
 /// |---|---|
-/// | `lock` | locked while a process has the directory open; holds its process id |
+/// | `lock`, `lock.owner` | see [ProcessLock] |
 /// | `format` | see [FormatFile] |
 /// | `cluster` | the id of the member's cluster |
 /// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
@@ -46,9 +47,9 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final Path root;
-    private final DirectoryLock lock;
+    private final ProcessLock lock;
 
-    private DataDirectory(Path root, DirectoryLock lock) {
+    private DataDirectory(Path root, ProcessLock lock) {
         this.root = root;
         this.lock = lock;
     }
@@ -59,10 +60,10 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     ///   member or a newer version
     public static DataDirectory open(Path path, String node, String cluster) {
         Path root = path.toAbsolutePath().normalize();
-        @Nullable DirectoryLock lock = null;
+        @Nullable ProcessLock lock = null;
         try {
             makeDirectory(root);
-            lock = DirectoryLock.acquire(root);
+            lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
             new FormatFile(root).require(FORMAT, node, cluster);
             DataDirectory directory = new DataDirectory(root, lock);
             new GroupReplacement(directory).settle();
@@ -75,6 +76,17 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
             release(lock);
             throw e;
         }
+    }
+
+    private static ConcordException inUse(Path root, Optional<Long> holder) {
+        return new ConcordException.OpenFailed(
+                "data.dir %s is in use by another member%s, or give this one its own data.dir"
+                        .formatted(
+                                root,
+                                holder.map(pid ->
+                                                (pid == 0 ? "" : " (process " + pid + ")")
+                                                        + ": stop that one")
+                                        .orElse(" in this process: share or close that Concord")));
     }
 
     /// Whether a member has used a directory.
@@ -260,7 +272,7 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         };
     }
 
-    private static void release(@Nullable DirectoryLock lock) {
+    private static void release(@Nullable ProcessLock lock) {
         if (lock != null) {
             lock.close();
         }

@@ -1,0 +1,181 @@
+package concord.core.spi;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The exclusive right to write in a directory, until it is closed or its process ends.
+///
+/// It is a lock on a file that holds the process id. POSIX drops such a lock when its process
+/// closes any descriptor of the file, so there are three more guards:
+///
+/// - A system property turns away every class loader of this JVM before it opens the file.
+/// - A second file, `NAME.owner`, turns away other processes while they can see the owner running.
+///   That covers an application that copies its own directory.
+/// - The lock is taken again four times a second, for processes in other containers.
+public final class ProcessLock implements Closeable {
+
+    private static final System.Logger LOG = System.getLogger("concord");
+    private static final Duration RENEWAL = Duration.ofMillis(250);
+
+    private final Path path;
+    private final Path owner;
+
+    /// Identifies the file under any of its paths, and differs in a copy of the directory.
+    private final String identity;
+
+    private @Nullable FileChannel file;
+
+    /// The lock on the second byte. That on the first covers the moment of its renewal.
+    private @Nullable FileLock renewed;
+
+    private ProcessLock(Path directory, String name) throws IOException {
+        this.path = directory.resolve(name);
+        this.owner = directory.resolve(name + ".owner");
+        Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
+        this.identity = (key == null ? directory.toRealPath() : key) + "/" + name;
+    }
+
+    /// Locks an existing directory.
+    ///
+    /// @param name the name of the lock file
+    /// @param inUse creates the exception to throw if the directory is locked, given the id of the
+    ///   holding process: 0 if it is unknown, and empty if it is this process
+    public static ProcessLock acquire(
+            Path directory, String name, Function<Optional<Long>, RuntimeException> inUse)
+            throws IOException {
+        ProcessLock lock = new ProcessLock(directory, name);
+        if (System.getProperties().putIfAbsent(lock.property(), lock.path.toString()) != null) {
+            throw inUse.apply(Optional.empty());
+        }
+        try {
+            lock.claim(inUse);
+        } catch (IOException | RuntimeException e) {
+            lock.release();
+            throw e;
+        }
+        Thread.ofVirtual().name("concord-lock").start(lock::keep);
+        return lock;
+    }
+
+    /// Not below `concord.`, where frameworks look for settings.
+    private String property() {
+        return "locked-by-concord:" + identity;
+    }
+
+    private synchronized void claim(Function<Optional<Long>, RuntimeException> inUse)
+            throws IOException {
+        FileChannel channel =
+                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        file = channel;
+        try {
+            renewed = channel.tryLock(0, 1, false) == null ? null : channel.tryLock(1, 1, false);
+        } catch (OverlappingFileLockException e) {
+            throw inUse.apply(Optional.empty()); // an earlier release in another class loader
+        }
+        if (renewed == null) {
+            throw inUse.apply(Optional.of(pid(read(path))));
+        }
+        ProcessHandle self = ProcessHandle.current();
+        String recorded = read(owner);
+        if (ProcessHandle.of(pid(recorded))
+                .filter(other -> !other.equals(self))
+                .flatMap(this::describe)
+                .equals(Optional.of(recorded))) {
+            throw inUse.apply(Optional.of(pid(recorded)));
+        }
+        channel.truncate(0);
+        channel.write(StandardCharsets.US_ASCII.encode(Long.toString(self.pid())), 0);
+        try {
+            Files.writeString(owner, describe(self).orElse(""));
+        } catch (IOException e) { // a member must start on a full disk
+            LOG.log(System.Logger.Level.WARNING, "cannot write " + owner, e);
+        }
+    }
+
+    /// Process ids repeat, but not together with the start time. A process that has ended but was
+    /// not collected by its parent counts as alive, and has no command.
+    private Optional<String> describe(ProcessHandle process) {
+        ProcessHandle.Info info = process.info();
+        return info.command()
+                .or(info::commandLine)
+                .flatMap(_ -> info.startInstant())
+                .map(start -> process.pid() + " " + start + " " + identity);
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        } catch (IOException e) {
+            return ""; // missing, or locked on Windows
+        }
+    }
+
+    private static long pid(String text) {
+        String first = text.split(" ", -1)[0];
+        return first.matches("\\d{1,18}") ? Long.parseLong(first) : 0;
+    }
+
+    private void keep() {
+        try {
+            do {
+                Thread.sleep(RENEWAL);
+            } while (renew());
+        } catch (IOException | InterruptedException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot renew the lock on " + path, e);
+        }
+    }
+
+    /// @return whether the lock is still open
+    private synchronized boolean renew() throws IOException {
+        if (file == null) {
+            return false;
+        }
+        boolean wasHeld = renewed != null;
+        if (renewed != null) {
+            renewed.release();
+        }
+        renewed = file.tryLock(1, 1, false);
+        if (wasHeld && renewed == null) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "Another process has locked {0} after this one read or copied it. Stop one of"
+                            + " them at once.",
+                    path);
+        }
+        return true;
+    }
+
+    /// Unlocks the directory.
+    @Override
+    public synchronized void close() {
+        if (file != null) {
+            try {
+                Files.deleteIfExists(owner);
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.WARNING, "cannot delete " + owner, e);
+            }
+            release();
+        }
+    }
+
+    private synchronized void release() {
+        try (FileChannel _ = file) {
+            file = null;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot close " + path, e);
+        }
+        System.getProperties().remove(property());
+    }
+}

@@ -1,0 +1,143 @@
+package concord.raft.disk;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.raft.Durable;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// POSIX drops a file lock when its process closes any descriptor of the file. No other process
+/// gets in that way, and none is locked out by a dead owner.
+class SecondOwnerTest {
+
+    private static final String CLASSES =
+            System.getProperty("java.class.path")
+                    + File.pathSeparator
+                    + System.getProperty("jdk.module.path");
+
+    @TempDir Path directory;
+    @TempDir Path copy;
+
+    /// The other process. It holds the directory until it is killed.
+    public static final class Other {
+        public static void main(String[] arguments) throws InterruptedException {
+            try (DataDirectory _ = DataDirectory.open(Path.of(arguments[0]), "n1", "concord")) {
+                System.out.println("open " + ProcessHandle.current().pid());
+                Thread.sleep(60_000);
+            } catch (RuntimeException e) {
+                System.out.println(e.getMessage());
+            }
+        }
+    }
+
+    @Test
+    void aSecondClassLoaderIsRefusedAndTheLockStays() throws Exception {
+        List<URL> urls = new ArrayList<>();
+        for (String entry : CLASSES.split(File.pathSeparator, -1)) {
+            urls.add(Path.of(entry).toUri().toURL());
+        }
+        try (DataDirectory _ = open(directory);
+                var loader =
+                        new URLClassLoader(
+                                urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
+                            @Override
+                            protected Class<?> loadClass(String name, boolean resolve)
+                                    throws ClassNotFoundException {
+                                Class<?> known = findLoadedClass(name);
+                                return known == null && name.startsWith("concord.")
+                                        ? findClass(name)
+                                        : super.loadClass(name, resolve);
+                            }
+                        }) {
+            var open =
+                    loader.loadClass(DataDirectory.class.getName())
+                            .getMethod("open", Path.class, String.class, String.class);
+            Throwable refused =
+                    assertThrows(
+                                    InvocationTargetException.class,
+                                    () -> open.invoke(null, directory, "n1", "concord"))
+                            .getCause();
+            assertTrue(String.valueOf(refused).contains("in this process"), "" + refused);
+            assertTrue(isLocked());
+        }
+    }
+
+    @Test
+    void aCopyByTheOwnerLetsNoProcessInAndOpensElsewhere() throws IOException {
+        try (DataDirectory _ = open(directory)) {
+            for (Path file : Durable.list(directory)) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+            String own = "(process " + ProcessHandle.current().pid() + ")";
+            String refused = answer(directory);
+            assertTrue(refused.contains("is in use by another member " + own), refused);
+            assertTrue(answer(copy).startsWith("open"));
+        }
+        assertTrue(answer(directory).startsWith("open"));
+    }
+
+    /// For processes in other containers, which cannot see the owner.
+    @Test
+    void aMemberLocksAgainAfterACopy() throws IOException {
+        try (Concord _ = new Durable(directory).open()) {
+            Files.copy(directory.resolve("lock"), copy.resolve("lock"));
+            Durable.await(this::isLocked);
+        }
+    }
+
+    /// Its parent never collects it, as in a container without an init process.
+    @Test
+    void aKilledOwnerThatStaysAZombieLocksNobodyOut() throws IOException {
+        Process parent = start(directory, "sh", "-c", "\"$@\" & exec sleep 60", "sh");
+        try {
+            String pid = parent.inputReader().readLine().substring("open ".length());
+            ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
+            Durable.await(() -> !isLocked());
+            open(directory).close();
+        } finally {
+            parent.destroyForcibly();
+        }
+    }
+
+    private static DataDirectory open(Path data) {
+        return DataDirectory.open(data, "n1", "concord");
+    }
+
+    private boolean isLocked() {
+        try {
+            Object inode = Files.getAttribute(directory.resolve("lock"), "unix:ino");
+            return Files.readString(Path.of("/proc/locks")).contains(":" + inode + " ");
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static String answer(Path data) throws IOException {
+        Process other = start(data);
+        try {
+            return other.inputReader().readLine();
+        } finally {
+            other.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static Process start(Path data, String... launcher) throws IOException {
+        String java = ProcessHandle.current().info().command().orElseThrow();
+        Stream<String> other = Stream.of(java, "-cp", CLASSES, Other.class.getName(), "" + data);
+        return new ProcessBuilder(Stream.concat(Stream.of(launcher), other).toList())
+                .redirectErrorStream(true)
+                .start();
+    }
+}
