@@ -8,24 +8,26 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// The address of a server.
+/// The address of a server, as the client and the command line read it. Unlike in a [URI], the host
+/// may be a name with `_`, such as Docker Compose creates.
 ///
-/// @param host a host name or IP address
+/// @param host a host name or IP address, IPv6 in brackets
 /// @param port the port for HTTP and gRPC
 /// @param secure whether the server uses TLS
-record Endpoint(String host, int port, boolean secure) {
+public record Endpoint(String host, int port, boolean secure) {
 
-    private static final int DEFAULT_PORT = 4000;
+    /// The port of an endpoint that names none.
+    public static final int DEFAULT_PORT = 4000;
 
     /// Parses a list such as `http://h1:4000,http://h2:4000`.
     ///
     /// @throws ConcordException.InvalidRequest if the list is empty or an endpoint is malformed
-    static List<Endpoint> list(String text) {
+    public static List<Endpoint> list(String text) {
         List<Endpoint> endpoints =
                 Arrays.stream(Typed.text(text).split(",", -1))
                         .map(Typed::text)
                         .filter(part -> !part.isEmpty())
-                        .map(Endpoint::of)
+                        .map(part -> of(part, DEFAULT_PORT))
                         .toList();
         if (endpoints.isEmpty()) {
             throw new ConcordException.InvalidRequest(
@@ -34,7 +36,11 @@ record Endpoint(String host, int port, boolean secure) {
         return endpoints;
     }
 
-    private static Endpoint of(String text) {
+    /// Parses one endpoint.
+    ///
+    /// @param defaultPort the port if the text has none
+    /// @throws ConcordException.InvalidRequest if it is malformed
+    public static Endpoint of(String text, int defaultPort) {
         URI uri;
         try {
             // URI finds no host in a name with '_', so it parses a stand-in of the same length.
@@ -47,13 +53,14 @@ record Endpoint(String host, int port, boolean secure) {
         if (uri.getHost() == null
                 || !List.of("http", "https").contains(scheme)
                 || !List.of("", "/").contains(path)
+                || uri.getPort() > 65_535
                 || uri.getRawQuery() != null
                 || uri.getRawUserInfo() != null) {
             throw wrong(text);
         }
         int start = scheme.length() + "://".length();
         String host = text.substring(start, start + uri.getHost().length());
-        int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
+        int port = uri.getPort() < 0 ? defaultPort : uri.getPort();
         Endpoint endpoint = new Endpoint(host, port, scheme.equals("https"));
         if (endpoint.secure && endpoint.hasUnderscore()) {
             throw new ConcordException.InvalidRequest(
@@ -66,7 +73,7 @@ record Endpoint(String host, int port, boolean secure) {
     }
 
     /// Whether the host is a name with `_`, as Docker allows. A zone of an IPv6 address is no name.
-    boolean hasUnderscore() {
+    public boolean hasUnderscore() {
         return host.contains("_") && !host.startsWith("[");
     }
 

@@ -1,6 +1,7 @@
 package concord.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.cli.remote.WebAddress;
 import concord.core.ConcordException;
 import concord.core.Value;
 import java.io.IOException;
@@ -26,7 +27,6 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
     private static final String BASE = "/api/v1";
     private static final int TIMES = 3;
     private static final int OK = 200;
-    private static final int DEFAULT_PORT = 4000;
 
     private record Reply(int code, JsonNode body) {
 
@@ -90,9 +90,7 @@ record ServerProbe(Optional<String> token, Supplier<SSLContext> tls, Duration li
     }
 
     private Reply get(String endpoint, String path) throws IOException {
-        URI uri = URI.create(endpoint.replaceFirst("/+$", ""));
-        String port = uri.getPort() < 0 ? ":" + DEFAULT_PORT : "";
-        uri = URI.create(uri + port + BASE + path);
+        URI uri = URI.create(WebAddress.of(endpoint) + BASE + path);
         if (!(uri.toURL().openConnection() instanceof HttpURLConnection connection)) {
             throw new IOException("not an HTTP URL");
         }

@@ -6,9 +6,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.client.Endpoint;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -57,7 +60,7 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private final List<URI> members;
+    private final List<Endpoint> members;
     private final Optional<Login> login;
     private final Consumer<String> notices;
     private final HttpClient http;
@@ -73,7 +76,10 @@ public final class Gateway implements AutoCloseable {
     /// @param login the user, if etcd requires one
     /// @param notices receives the start and the end of an outage
     public Gateway(
-            List<URI> members, SSLContext tls, Optional<Login> login, Consumer<String> notices) {
+            List<Endpoint> members,
+            SSLContext tls,
+            Optional<Login> login,
+            Consumer<String> notices) {
         this.members = List.copyOf(members);
         this.login = login;
         this.notices = notices;
@@ -119,7 +125,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /// Opens a watch with the member and the token of the latest call.
-    WatchStream watch(ObjectNode create) {
+    WatchStream watch(ObjectNode create) throws IOException {
         return new WatchStream(
                 http, request("watch", JSON.createObjectNode().set("create_request", create)));
     }
@@ -198,13 +204,25 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private HttpRequest request(String method, ObjectNode body) {
+    private HttpRequest request(String method, ObjectNode body) throws IOException {
+        Endpoint at = member();
+        // Java's HTTP client rejects a name with '_'.
+        String host =
+                at.hasUnderscore() ? InetAddress.getByName(at.host()).getHostAddress() : at.host();
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(member().resolve("/v3/" + method))
+                HttpRequest.newBuilder(uri(at, host, "/v3/" + method))
                         .header("Content-Type", "application/json")
                         .header("Grpc-Metadata-Hasleader", "true") // a cut-off member then fails
                         .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
         return (token.isEmpty() ? request : request.header("Authorization", token)).build();
+    }
+
+    private static URI uri(Endpoint at, String host, String path) throws IOException {
+        try {
+            return new URI(at.secure() ? "https" : "http", null, host, at.port(), path, null, null);
+        } catch (URISyntaxException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private static JsonNode parse(byte[] body) throws IOException {
@@ -215,7 +233,7 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private URI member() {
+    private Endpoint member() {
         return members.get(current);
     }
 

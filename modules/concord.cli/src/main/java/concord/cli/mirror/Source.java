@@ -60,7 +60,7 @@ public record Source(Gateway gateway, Range range) {
         return gateway.call("kv/range", request);
     }
 
-    WatchStream watch(long fromRevision) {
+    WatchStream watch(long fromRevision) throws IOException {
         return gateway.watch(bounds().put("start_revision", fromRevision));
     }
 

@@ -6,6 +6,7 @@ import concord.cli.mirror.Follower;
 import concord.cli.mirror.Gateway;
 import concord.cli.mirror.Source;
 import concord.cli.mirror.Source.Position;
+import concord.client.Endpoint;
 import concord.core.ConcordException;
 import concord.core.DeleteRange;
 import concord.core.Range;
@@ -13,8 +14,6 @@ import concord.core.Txn;
 import concord.tls.ClientTls;
 import concord.tls.TlsFile;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +59,7 @@ final class EtcdImport {
         call.atMostOneOf(FOLLOW, ImportCommand.DRY_RUN);
         call.atMostOneOf(FROM, ImportCommand.IF_ABSENT);
         Range range = Range.prefix(call.option(ImportCommand.PREFIX).orElse(""));
-        List<URI> urls =
+        List<Endpoint> urls =
                 Stream.of(call.option(FROM).orElseThrow().split(",", -1)).map(this::url).toList();
         try (Gateway etcd = new Gateway(urls, tls(), login(), call.shell().terminal()::complain)) {
             Source source = new Source(etcd, range);
@@ -156,20 +155,20 @@ final class EtcdImport {
                         });
     }
 
-    private URI url(String text) {
+    private Endpoint url(String text) {
         String scheme = call.flag(CA) || call.flag(CERT) ? "https://" : "http://";
+        String url = (text.contains("://") ? "" : scheme) + text.strip();
         try {
-            URI url = new URI((text.contains("://") ? "" : scheme) + text.strip());
-            if (url.toString().matches("https?://[^/@]+/?")
-                    && url.getHost() != null
-                    && url.getPort() <= 65_535) {
-                return url;
-            }
-        } catch (URISyntaxException e) {
-            // refused below, without the text, which may hold a password
+            return Endpoint.of(url, url.startsWith("https") ? 443 : 80);
+        } catch (ConcordException.InvalidRequest e) {
+            // Without the text, which may hold a password.
+            throw new UsageException(
+                    FROM
+                            + " takes URLs such as http://127.0.0.1:2379, without a user or a path"
+                            + (url.matches("https.*_.*")
+                                    ? "; with https, the host must not have '_'"
+                                    : ""));
         }
-        throw new UsageException(
-                FROM + " takes URLs such as http://127.0.0.1:2379, without a user or a path");
     }
 
     private SSLContext tls() {

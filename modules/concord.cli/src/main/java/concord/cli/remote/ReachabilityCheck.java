@@ -1,12 +1,12 @@
 package concord.cli.remote;
 
+import concord.client.Endpoint;
 import concord.core.ConcordException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,6 @@ import java.util.List;
 final class ReachabilityCheck {
 
     private static final int PATIENCE_MILLIS = 1000;
-    private static final int DEFAULT_PORT = 4000;
 
     private ReachabilityCheck() {}
 
@@ -25,12 +24,10 @@ final class ReachabilityCheck {
     /// @throws ConcordException.Unavailable if all endpoints are unreachable
     static void check(String endpoints) {
         List<String> refused = new ArrayList<>();
-        for (String endpoint : endpoints.split(",", -1)) {
-            URI uri = URI.create(endpoint);
-            int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-            String host = uri.getHost().replaceAll("[\\[\\]]", "");
+        for (Endpoint endpoint : Endpoint.list(endpoints)) {
+            String host = endpoint.host();
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(host, port), PATIENCE_MILLIS);
+                socket.connect(new InetSocketAddress(host, endpoint.port()), PATIENCE_MILLIS);
                 return;
             } catch (ConnectException e) {
                 refused.add(endpoint + " refuses connections");

@@ -5,19 +5,19 @@ import concord.cli.remote.Call;
 import concord.cli.remote.Command;
 import concord.cli.remote.Shell;
 import concord.cli.remote.UsageException;
+import concord.cli.remote.WebAddress;
+import concord.client.Endpoint;
+import concord.core.ConcordException;
 import concord.core.spi.ConsoleProvider;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `concord console`: opens a member's web console in the browser.
 public final class ConsoleCommand {
 
-    private static final int DEFAULT_PORT = 4000;
-    private static final String DEFAULT_ENDPOINT = "http://127.0.0.1:" + DEFAULT_PORT;
+    private static final String DEFAULT_ENDPOINT = "http://127.0.0.1:" + Endpoint.DEFAULT_PORT;
     private static final String PRINT = "--print";
 
     private ConsoleCommand() {}
@@ -57,20 +57,16 @@ public final class ConsoleCommand {
         return ExitCode.FAILED;
     }
 
-    /// As in other commands, the port defaults to 4000. An endpoint with a path is a proxy's, and
-    /// keeps the default port of its scheme.
     private static String url(String endpoint) {
         try {
-            URI uri = new URI(endpoint.replaceFirst("/+$", ""));
-            if (endpoint.matches("https?://[^?#@]+") && uri.getHost() != null) {
-                boolean needsPort = uri.getPort() < 0 && uri.getRawPath().isEmpty();
-                return uri + (needsPort ? ":" + DEFAULT_PORT : "") + ConsoleProvider.PATH;
-            }
-        } catch (URISyntaxException e) {
-            // refused below
+            return WebAddress.of(endpoint) + ConsoleProvider.PATH;
+        } catch (ConcordException.InvalidRequest e) {
+            throw new UsageException(
+                    "the endpoint is '"
+                            + endpoint
+                            + "'; it must be a URL such as "
+                            + DEFAULT_ENDPOINT);
         }
-        throw new UsageException(
-                "the endpoint is '" + endpoint + "'; it must be a URL such as " + DEFAULT_ENDPOINT);
     }
 
     /// An opener exits at once, but a browser keeps running: that also counts as success.
