@@ -84,7 +84,7 @@ class InputFormsTest {
         concord.typing("{\"key\":\"a\",\"value\":1}\n{\"value\":2}");
 
         assertSays("line 2", concord.run("import", "-", "--prefix", "p/").failed());
-        assertEquals(Value.json("{\"p/a\":1}"), stored());
+        assertEquals(Value.json("{}"), stored());
     }
 
     @ParameterizedTest

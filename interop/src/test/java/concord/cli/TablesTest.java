@@ -75,14 +75,14 @@ class TablesTest {
     }
 
     @Test
-    void name_the_line_that_is_wrong_and_keep_what_is_before_it() {
+    void name_the_line_that_is_wrong_and_change_nothing() {
         String table = "key,value\na,1\nb,2,3\n";
         String said =
                 concord.typing(table.getBytes(StandardCharsets.UTF_8)).run("import", "-").failed();
 
         assertTrue(said.contains("line 3 of standard input: the row does not match"), said);
-        assertTrue(said.contains("1 were imported before it"), said);
-        assertEquals(1, concord.member().status().keys());
+        assertTrue(said.contains("nothing was imported"), said);
+        assertEquals(0, concord.member().status().keys());
     }
 
     @Test

@@ -192,7 +192,7 @@ class CommandsIT {
         Server.End wrong = concord(List.of("import", file));
         assertEquals(1, wrong.code());
         assertTrue(wrong.err().startsWith("concord: line 2 of " + file), wrong::err);
-        assertEquals("1\n", concord(List.of("get", "moved/one")).out());
+        assertEquals("", concord(List.of("get", "moved/one")).out());
         Files.write(
                 Path.of(file),
                 "{\"key\":\"moved/two\",\"value\":2}\n{\"key\":\"moved/bad\",\"value\":\"\u00e4\"}\n"
@@ -201,7 +201,7 @@ class CommandsIT {
         assertEquals(1, noText.code());
         assertTrue(noText.err().startsWith("concord: line 2 of " + file), noText::err);
         assertTrue(noText.err().contains("UTF-8"), noText::err);
-        assertEquals("2\n", concord(List.of("get", "moved/two")).out());
+        assertEquals("", concord(List.of("get", "moved/two")).out());
         concord(List.of("delete", "--prefix", "moved/"));
     }
 

@@ -8,10 +8,9 @@ import concord.core.Put;
 import concord.core.Result;
 import concord.core.Store;
 import concord.core.Written;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.zip.ZipException;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `import`: loads JSON or CSV entries written by `export` or other tools.
@@ -28,6 +28,7 @@ final class ImportCommand {
     private static final String FILE = "FILE";
     private static final String RAW = "--raw";
     private static final String OBJECT = "--object";
+    private static final String PARTIAL = "--partial";
     static final String IF_ABSENT = "--if-absent";
     static final String PREFIX = "--prefix";
     static final String DRY_RUN = "--dry-run";
@@ -44,25 +45,33 @@ final class ImportCommand {
 
     private final Call call;
     private final Store store;
+    private final ImportFile file;
     private final ImportedLine.Options options;
+
+    /// Whether this pass over the file writes, rather than only checks and counts.
+    private final boolean writes;
 
     /// The server's time, which governs expiry and may differ from the local clock.
     private final Instant now;
 
+    private final ImportSurvey survey = new ImportSurvey();
     private final Set<ImportForm> forms = EnumSet.noneOf(ImportForm.class);
     private final Set<String> ignored = new TreeSet<>();
     private final List<Put> batch = new ArrayList<>();
+    private String leftOut = "";
     private int batchBytes;
     private long imported;
     private long kept;
     private long ended;
     private long leased;
 
-    private ImportCommand(Call call) throws IOException {
+    private ImportCommand(Call call, ImportFile file, ImportedLine.Options options, boolean writes)
+            throws IOException {
         this.call = call;
         this.store = call.store();
-        this.options =
-                new ImportedLine.Options(call.option(PREFIX), call.flag(OBJECT), call.flag(RAW));
+        this.file = file;
+        this.options = options;
+        this.writes = writes;
         this.now = store.now();
     }
 
@@ -81,6 +90,7 @@ final class ImportCommand {
                                         + " With --from-etcd, copies only the keys that have it.")
                         .flag(OBJECT, "Imports each field of a plain JSON object as a key.")
                         .flag(DRY_RUN, "Reads the input and writes nothing.")
+                        .flag(PARTIAL, "Accepts one page of an export, or entries without values.")
                         .flag(RAW, "Keeps the values of an etcd or Consul export byte for byte.");
         return EtcdImport.on(command)
                 .note(
@@ -93,8 +103,8 @@ final class ImportCommand {
                                 + " gzip-compressed. Expired and leased entries are skipped."
                                 + " Entries are written in batches of "
                                 + BATCH
-                                + " per revision. An invalid entry stops the import; earlier"
-                                + " entries stay in the store, and it is safe to import again.")
+                                + " per revision. The whole file is checked first: an invalid entry"
+                                + " or a sign that the file is incomplete changes nothing.")
                 .example("concord import all.jsonl")
                 .example("echo '{\"key\": \"a\", \"value\": 1}' | concord import -")
                 .example("concord import --object --prefix app/ settings.json")
@@ -108,6 +118,7 @@ final class ImportCommand {
         }
         if (call.flag(EtcdImport.FROM)) {
             call.atMostOneOf(EtcdImport.FROM, OBJECT);
+            call.atMostOneOf(EtcdImport.FROM, PARTIAL);
             return new EtcdImport(call).run();
         }
         for (String option : EtcdImport.OPTIONS) {
@@ -115,35 +126,63 @@ final class ImportCommand {
                 throw new UsageException(option + " needs " + EtcdImport.FROM);
             }
         }
-        return new ImportCommand(call).run();
+        var _ = call.store(); // before standard input is awaited
+        try (ImportFile file = ImportFile.of(call.shell(), call.parameter(FILE))) {
+            return run(call, file);
+        }
     }
 
-    private int run() throws IOException {
-        String name = call.parameter(FILE);
-        if (name.equals(Input.STANDARD)) {
-            name = "standard input";
-            read(call.shell().terminal().in(), name, 0);
-        } else {
-            Path file = call.shell().file(name);
-            try (InputStream in = Files.newInputStream(file)) {
-                read(in, name, Files.size(file));
-            }
+    private static int run(Call call, ImportFile file) throws IOException {
+        var options =
+                new ImportedLine.Options(call.option(PREFIX), call.flag(OBJECT), call.flag(RAW));
+        ImportCommand check = new ImportCommand(call, file, options, false);
+        check.read();
+        ImportSurvey survey = check.survey;
+        Optional<String> incomplete = survey.incompleteness();
+        if (incomplete.isPresent() && !call.flag(PARTIAL)) {
+            throw new IOException(
+                    "%s: %s\nnothing was imported; export everything again, or use %s"
+                            .formatted(file.name(), incomplete.get(), PARTIAL));
+        }
+        if (call.flag(DRY_RUN)) {
+            return check.report(survey);
+        }
+        boolean decodes = options.raw() && survey.isBase64();
+        ImportCommand write =
+                new ImportCommand(call, file, decodes ? options.asBase64() : options, true);
+        write.read();
+        return write.report(survey);
+    }
+
+    private void warn(String what) {
+        call.shell().terminal().complain(file.name() + what);
+    }
+
+    /// @param whole the survey of the first pass
+    private int report(ImportSurvey whole) throws IOException {
+        if (!leftOut.isEmpty()) {
+            warn(": ignored " + leftOut);
+        }
+        if (options.raw() && whole.isBase64()) {
+            warn(" was read as a Consul export without flags: values were decoded, keys were not");
+        } else if (whole.isClearlyBase64()) {
+            warn(": its values look like base64 and were kept as text; to decode them, use " + RAW);
+        } else if (options.raw()
+                && (forms.contains(ImportForm.CONCORD) || forms.contains(ImportForm.OBJECT))) {
+            warn(": " + RAW + " had no effect on the entries that are not from etcd or Consul");
         }
         for (ImportForm form : forms) {
             boolean isRequested = form == ImportForm.OBJECT ? options.plain() : options.raw();
             if (!form.told().isEmpty() && !isRequested) {
-                call.shell().terminal().complain(name + " was read " + form.told());
+                warn(" was read " + form.told());
             }
         }
         if (!ignored.isEmpty()) {
-            call.shell()
-                    .terminal()
-                    .complain(
-                            "%s: ignored the fields %s; an entry has %s"
-                                    .formatted(
-                                            name,
-                                            String.join(", ", ignored),
-                                            String.join(", ", ImportedLine.FIELDS)));
+            warn(
+                    ": ignored the fields %s; an entry has %s"
+                            .formatted(
+                                    String.join(", ", ignored),
+                                    String.join(", ", ImportedLine.FIELDS)));
         }
         call.answer()
                 .tell(
@@ -167,39 +206,54 @@ final class ImportCommand {
         return count == 0 ? "" : ", " + count + " " + what;
     }
 
-    private void read(InputStream in, String name, long size) throws IOException {
-        Progress progress = new Progress(call.shell().terminal(), "import", size);
-        ImportSource values = ImportSource.of(size == 0 ? in : new CountedInput(in, progress::at));
-        try (progress) {
+    private void read() throws IOException {
+        try (InputStream in = file.opener().open();
+                Progress progress =
+                        new Progress(
+                                call.shell().terminal(),
+                                writes ? "import" : "check",
+                                file.size())) {
+            read(ImportSource.of(new CountedInput(in, progress::at)));
+        } catch (EOFException | ZipException e) {
+            throw new IOException(
+                    "%s is cut off or damaged (%s)\n%s"
+                            .formatted(file.name(), e.getMessage(), outcome()),
+                    e);
+        }
+    }
+
+    private void read(ImportSource values) throws IOException {
+        try {
             for (byte[] json = values.next(); json != null; json = values.next()) {
-                for (ImportedLine entry : ImportedLine.parse(json, options)) {
+                if (values.isForeignTable()) {
+                    survey.table();
+                }
+                for (ImportedLine entry : ImportedLine.parse(json, options, survey)) {
                     take(entry);
                 }
-                if (size == 0) {
-                    progress.at(values.line());
-                }
             }
             send();
-            if (!values.leftOut().isEmpty()) {
-                call.shell().terminal().complain(name + ": ignored " + values.leftOut());
-            }
+            leftOut = values.leftOut();
         } catch (ImportedLine.WrongException e) {
-            send();
-            boolean isTable = TABLE.matcher(name).find() && values instanceof ImportedValues;
+            boolean isTable = TABLE.matcher(file.name()).find() && values instanceof ImportedValues;
             throw new IOException(
-                    "line %d of %s: %s\n%d were imported before it; fix the line and import again"
+                    "line %d of %s: %s\n%s; fix the file and import again"
                             .formatted(
                                     values.line(),
-                                    name,
+                                    file.name(),
                                     isTable ? NO_COLUMNS : e.getMessage(),
-                                    imported),
+                                    outcome()),
                     e);
         } catch (ConcordException.InvalidRequest | ConcordException.InvalidKey e) {
             throw new IOException(
-                    "up to line %d of %s, of which %d were imported: %s"
-                            .formatted(values.line(), name, imported, e.getMessage()),
+                    "up to line %d of %s: %s\n%s"
+                            .formatted(values.line(), file.name(), e.getMessage(), outcome()),
                     e);
         }
+    }
+
+    private String outcome() {
+        return writes && imported > 0 ? imported + " were imported" : "nothing was imported";
     }
 
     private void take(ImportedLine read) throws ImportedLine.WrongException {
@@ -227,18 +281,15 @@ final class ImportCommand {
     }
 
     private void send() {
-        if (call.flag(DRY_RUN)) {
+        if (!writes) {
             imported += batch.size();
-            batch.clear();
-        }
-        if (batch.isEmpty()) {
-            return;
-        }
-        for (Result result : store.bulk(List.copyOf(batch))) {
-            if (result instanceof Written written && written.outcome() == Outcome.DONE) {
-                imported++;
-            } else {
-                kept++;
+        } else if (!batch.isEmpty()) {
+            for (Result result : store.bulk(List.copyOf(batch))) {
+                if (result instanceof Written written && written.outcome() == Outcome.DONE) {
+                    imported++;
+                } else {
+                    kept++;
+                }
             }
         }
         batch.clear();

@@ -2,11 +2,12 @@ package concord.cli.remote;
 
 import concord.core.Key;
 import concord.core.Value;
-import concord.core.spi.Typed;
 import concord.json.JsonFields;
 import concord.json.JsonSlice;
 import concord.json.PutFields;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -61,7 +62,8 @@ enum ImportForm {
     private static Value decoded(String base64) {
         byte[] bytes = Base64.getDecoder().decode(base64);
         try {
-            return ValueArgument.jsonOrText(Typed.decoded(bytes));
+            return ValueArgument.jsonOrText(
+                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException e) {
             return Value.raw(bytes);
         }

@@ -29,6 +29,11 @@ interface ImportSource {
         return "";
     }
 
+    /// Whether this is a table that `export`, which always writes the values, has not written.
+    default boolean isForeignTable() {
+        return false;
+    }
+
     /// Detects the format and opens a source.
     static ImportSource of(InputStream file) throws IOException {
         InputStream in = utf8(unpacked(new BufferedInputStream(file)));

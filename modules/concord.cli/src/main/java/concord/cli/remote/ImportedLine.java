@@ -55,7 +55,16 @@ record ImportedLine(
     /// @param prefix prepended to every key; with it, an object of no known form is a plain object
     /// @param plain whether every object is a plain object, whatever its fields are called
     /// @param raw whether the values of etcd and Consul stay bytes
-    record Options(Optional<String> prefix, boolean plain, boolean raw) {
+    /// @param base64 whether every entry is Consul's, even without `flags`
+    record Options(Optional<String> prefix, boolean plain, boolean raw, boolean base64) {
+
+        Options(Optional<String> prefix, boolean plain, boolean raw) {
+            this(prefix, plain, raw, false);
+        }
+
+        Options asBase64() {
+            return new Options(prefix, plain, raw, true);
+        }
 
         private Key key(byte[] name) {
             byte[] start = prefix.orElse("").getBytes(StandardCharsets.UTF_8);
@@ -75,9 +84,10 @@ record ImportedLine(
 
     /// Parses a single entry, an HTTP API or `etcdctl` response with several, or a plain object
     /// with one entry per field.
-    static List<ImportedLine> parse(byte[] json, Options options) throws WrongException {
+    static List<ImportedLine> parse(byte[] json, Options options, ImportSurvey survey)
+            throws WrongException {
         try {
-            return read(JsonFields.read(json, "the entry", FORM), options);
+            return read(JsonFields.read(json, "the entry", FORM), options, survey);
         } catch (ConcordException | DateTimeException | IllegalArgumentException e) {
             // The parser's "line 1" is relative to the entry, not to the file.
             throw new WrongException(
@@ -85,24 +95,27 @@ record ImportedLine(
         }
     }
 
-    private static List<ImportedLine> read(JsonFields fields, Options options) {
+    private static List<ImportedLine> read(
+            JsonFields fields, Options options, ImportSurvey survey) {
         if (options.plain()) {
             return plain(fields, options);
         }
         if (fields.has("key")) {
-            return List.of(entry(fields, options));
+            return List.of(entry(fields, options, survey));
         }
         Optional<JsonSlice> entries =
                 fields.optional("kvs")
                         .or(() -> nested(fields, "data", "entries"))
                         .filter(it -> it.first() == JsonToken.START_ARRAY);
         if (entries.isPresent()) {
-            return entries.get().list().stream()
-                    .map(it -> entry(it.object(FORM), options))
-                    .toList();
+            List<JsonSlice> all = entries.get().list();
+            survey.response(fields, all.size());
+            return all.stream().map(it -> entry(it.object(FORM), options, survey)).toList();
         }
-        if (fields.all().size() == 1 && nested(fields, "header", "revision").isPresent()) {
-            return List.of(); // etcdctl found no keys
+        if (nested(fields, "header", "revision").isPresent()
+                && List.of("header", "count", "more").containsAll(fields.all().keySet())) {
+            survey.response(fields, 0);
+            return List.of(); // etcdctl found no keys, or only counted them
         }
         if (options.prefix().isEmpty()) {
             throw missing(fields, "key");
@@ -110,7 +123,7 @@ record ImportedLine(
         return plain(fields, options);
     }
 
-    private static Optional<JsonSlice> nested(JsonFields fields, String outer, String inner) {
+    static Optional<JsonSlice> nested(JsonFields fields, String outer, String inner) {
         return fields.optional(outer)
                 .filter(it -> it.first() == JsonToken.START_OBJECT)
                 .flatMap(it -> it.object(FORM).optional(inner));
@@ -130,19 +143,24 @@ record ImportedLine(
                 .toList();
     }
 
-    private static ImportedLine entry(JsonFields fields, Options options) {
-        ImportForm form = ImportForm.of(fields);
+    private static ImportedLine entry(JsonFields fields, Options options, ImportSurvey survey) {
+        ImportForm form = options.base64() ? ImportForm.CONSUL : ImportForm.of(fields);
         if (form == ImportForm.CONCORD && !fields.has("value")) {
             throw missing(fields, "value");
         }
-        return new ImportedLine(
-                form,
-                options.key(form.key(fields).bytes()),
-                form.value(fields, options.raw()),
-                fields.given("expires_at").map(ImportedLine::moment),
-                fields.given("ttl").filter(ttl -> !isNone(ttl)).map(JsonSlice::ttl),
-                fields.given("lease").filter(lease -> !isNone(lease)).isPresent(),
-                fields.all().keySet().stream().filter(name -> isIgnored(fields, name)).toList());
+        var read =
+                new ImportedLine(
+                        form,
+                        options.key(form.key(fields).bytes()),
+                        form.value(fields, options.raw()),
+                        fields.given("expires_at").map(ImportedLine::moment),
+                        fields.given("ttl").filter(ttl -> !isNone(ttl)).map(JsonSlice::ttl),
+                        fields.given("lease").filter(lease -> !isNone(lease)).isPresent(),
+                        fields.all().keySet().stream()
+                                .filter(name -> isIgnored(fields, name))
+                                .toList());
+        survey.entry(fields, read);
+        return read;
     }
 
     private static boolean isIgnored(JsonFields fields, String name) {

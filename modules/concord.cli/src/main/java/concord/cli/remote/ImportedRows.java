@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -38,6 +39,10 @@ final class ImportedRows implements ImportSource {
     private final CsvParser rows;
     private final Set<String> leftOut = new TreeSet<>();
     private long begun = 1;
+    private boolean endsWithLine;
+
+    /// Whether the last row had fewer cells than the header.
+    private boolean isShort;
 
     ImportedRows(InputStream in, char separator) {
         try {
@@ -47,11 +52,26 @@ final class ImportedRows implements ImportSource {
                             .enable(CsvParser.Feature.TRIM_SPACES)
                             .build()
                             .createParser(
-                                    new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()));
+                                    new InputStreamReader(
+                                            watched(in), StandardCharsets.UTF_8.newDecoder()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create the CSV parser", e);
         }
         rows.setSchema(CsvSchema.emptySchema().withHeader().withColumnSeparator(separator));
+    }
+
+    private InputStream watched(InputStream file) {
+        return new FilterInputStream(file) {
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                int count = super.read(target, offset, length);
+                if (count > 0) {
+                    byte last = target[offset + count - 1];
+                    endsWithLine = last == '\n' || last == '\r';
+                }
+                return count;
+            }
+        };
     }
 
     /// Returns the separator if the bytes start with a header row that has `key` and `value`.
@@ -91,6 +111,11 @@ final class ImportedRows implements ImportSource {
         try {
             while (cells.values().stream().allMatch(String::isBlank)) { // an empty line
                 if (rows.nextToken() == null) {
+                    if (isShort && !endsWithLine) {
+                        throw new ImportedLine.WrongException(
+                                "the file is cut off: its last row has fewer cells than the header"
+                                        + " and no line end");
+                    }
                     return null;
                 }
                 cells = row();
@@ -109,7 +134,8 @@ final class ImportedRows implements ImportSource {
 
     private Map<String, String> row() throws IOException {
         Map<String, String> cells = new LinkedHashMap<>();
-        while (rows.nextToken() == JsonToken.FIELD_NAME) {
+        int count = 0;
+        for (; rows.nextToken() == JsonToken.FIELD_NAME; count++) {
             if (cells.isEmpty()) {
                 begun = rows.currentTokenLocation().getLineNr();
             }
@@ -121,7 +147,15 @@ final class ImportedRows implements ImportSource {
                 leftOut.add(column);
             }
         }
+        isShort =
+                count < rows.getSchema().size()
+                        && !cells.values().stream().allMatch(String::isBlank);
         return cells;
+    }
+
+    @Override
+    public boolean isForeignTable() {
+        return rows.getSchema().column("key_encoding") == null;
     }
 
     @Override

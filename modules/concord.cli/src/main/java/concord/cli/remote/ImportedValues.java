@@ -14,6 +14,7 @@ final class ImportedValues implements ImportSource {
     private final InputStream in;
     private boolean isFirst = true;
     private boolean inArray;
+    private boolean isClosed;
     private boolean hasLines;
     private long line = 1;
     private long begun = 1;
@@ -29,15 +30,19 @@ final class ImportedValues implements ImportSource {
     }
 
     @Override
-    public byte @Nullable [] next() throws IOException {
+    public byte @Nullable [] next() throws IOException, ImportedLine.WrongException {
         int first = read();
         while (isBetween(first)) {
             first = read();
         }
-        if (first < 0) {
+        if (first < 0 && (!inArray || isClosed)) {
             return null;
         }
         begun = line;
+        if (first < 0) {
+            throw new ImportedLine.WrongException("the file is cut off: its array has no ']'");
+        }
+        isClosed = false;
         ByteArrayOutputStream value = new ByteArrayOutputStream();
         if (hasLines) {
             restOfLine(first, value);
@@ -58,6 +63,7 @@ final class ImportedValues implements ImportSource {
             inArray = true;
             return true;
         }
+        isClosed |= b == ']';
         return b == ' '
                 || b == '\t'
                 || b == '\n'

@@ -37,7 +37,8 @@ class CsvCellsTest {
         byte[] json = ImportSource.of(new ByteArrayInputStream(file)).next();
         return ImportedLine.parse(
                         json == null ? new byte[0] : json,
-                        new ImportedLine.Options(Optional.empty(), false, false))
+                        new ImportedLine.Options(Optional.empty(), false, false),
+                        new ImportSurvey())
                 .getFirst();
     }
 

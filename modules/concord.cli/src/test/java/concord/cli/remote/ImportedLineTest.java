@@ -32,7 +32,8 @@ class ImportedLineTest {
             throws ImportedLine.WrongException {
         return ImportedLine.parse(
                 json.getBytes(StandardCharsets.UTF_8),
-                new ImportedLine.Options(Optional.ofNullable(prefix), false, false));
+                new ImportedLine.Options(Optional.ofNullable(prefix), false, false),
+                new ImportSurvey());
     }
 
     private static List<Put> puts(String json, @Nullable String prefix) throws Exception {

@@ -52,7 +52,7 @@ class RoundTripTest {
                             List.of());
             assertEquals(
                     List.of(expected),
-                    ImportedLine.parse(out.toByteArray(), options),
+                    ImportedLine.parse(out.toByteArray(), options, new ImportSurvey()),
                     "seed " + SEED);
         }
     }
