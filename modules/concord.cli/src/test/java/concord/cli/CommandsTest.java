@@ -119,6 +119,7 @@ class CommandsTest {
                 backup list
                 backup verify
                 backup restore
+                backup continue-above
                 backup cleanup
                 audit query
                 audit verify
@@ -170,6 +171,7 @@ class CommandsTest {
                 "backup list",
                 "backup verify b",
                 "backup restore b",
+                "backup continue-above 0",
                 "backup cleanup",
             })
     void nobody_there_is_said_in_a_friendly_way(String line) {

@@ -7,10 +7,12 @@ import concord.core.BackupDownload;
 import concord.core.ConcordException;
 import concord.core.Restored;
 import concord.core.request.BackupRequest;
+import concord.core.request.Changed;
 import concord.proto.Backups;
 import concord.proto.v1.BackupFile;
 import concord.proto.v1.BackupGrpc;
 import concord.proto.v1.CleanupBackupsRequest;
+import concord.proto.v1.ContinueAboveRequest;
 import concord.proto.v1.CreateBackupRequest;
 import concord.proto.v1.CreateBackupResponse;
 import concord.proto.v1.ListBackupsRequest;
@@ -47,6 +49,7 @@ final class RemoteBackups {
             case BackupRequest.VerifyFile(InputStream file) -> verify(file);
             case BackupRequest.Restore(String name) -> restore(name);
             case BackupRequest.RestoreFile(InputStream file) -> restore(file);
+            case BackupRequest.ContinueAbove(long revision) -> continueAbove(revision);
             case BackupRequest.CleanUp _ -> cleanup();
             case BackupRequest.CleanUpBut(int count, Duration age) -> cleanup(count, age);
         };
@@ -183,6 +186,14 @@ final class RemoteBackups {
                                 + " fully restored");
         return new Restored(
                 response.getRevision(), response.getKeys(), Backups.backup(response.getFile()));
+    }
+
+    private Changed continueAbove(long revision) {
+        var request = ContinueAboveRequest.newBuilder().setRevision(revision).build();
+        return new Changed(
+                1,
+                remote.ask(BackupGrpc.getContinueAboveMethod(), request, Repeat.UNSEEN_WRITE)
+                        .getRevision());
     }
 
     private List<Backup> cleanup() {

@@ -16,8 +16,9 @@ import java.util.List;
 /// Creating one does not block writes. Each member stores its backups in its own `backup.dir`.
 ///
 /// A restore is replicated through the log and is atomic: it replaces the state of all members or
-/// changes nothing. It compacts all earlier revisions, so watches end with `COMPACTED` and report
-/// the revision to resume from.
+/// changes nothing. Revisions then continue above all that the store of the backup can have
+/// reached, so fencing tokens and lease ids do not repeat. Earlier revisions are compacted, so
+/// watches end with `COMPACTED` and report the revision to resume from.
 public interface Backups {
 
     /// Creates a backup in the member's `backup.dir`.
@@ -115,6 +116,19 @@ public interface Backups {
             throw new ConcordException.NotFound("there is no file " + file);
         }
         return new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+    }
+
+    /// Prepares the store for the clients of another one that it replaces without a restore. As
+    /// after a restore, revisions continue above all that the other store can have reached, and
+    /// earlier ones are compacted. The content stays. Nothing changes if the store's history
+    /// already begins that far above.
+    ///
+    /// @param revision the last known revision of the other store; 0 is enough if this one is new
+    /// @return the revision of this store afterwards
+    /// @throws ConcordException.Unavailable while a member is of a release that cannot do this
+    default long continueAbove(long revision) {
+        throw new ConcordException.InvalidRequest(
+                getClass().getName() + " cannot continue above a revision");
     }
 
     /// Deletes stored backups according to `backup.keep-count` and `backup.keep-days`.

@@ -136,7 +136,8 @@ public final class Concord implements AutoCloseable {
     /// add others with empty data directories.
     ///
     /// Acknowledged writes that never reached this member are lost. Writes that reached only this
-    /// member take effect.
+    /// member take effect. Revisions continue above all that the old cluster can have reached, and
+    /// the history is compacted.
     ///
     /// @param settings the member's usual settings
     /// @param lost the names of all other members of the old cluster

@@ -41,6 +41,6 @@ class ConcordTest {
     @Test
     void itTellsTheVersionsOfWhatItWrites() {
         assertEquals(Set.of("backup", "command", "snapshot"), Concord.formats().keySet());
-        assertEquals(List.of(1, 5, 6), List.copyOf(Concord.formats().values()));
+        assertEquals(List.of(1, 6, 7), List.copyOf(Concord.formats().values()));
     }
 }

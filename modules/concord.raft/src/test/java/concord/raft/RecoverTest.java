@@ -18,6 +18,7 @@ import concord.core.Store;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
+import concord.core.Watch;
 import concord.raft.disk.DataDirectory;
 import concord.testkit.TestCluster;
 import java.io.IOException;
@@ -54,30 +55,35 @@ class RecoverTest {
             cluster.awaitApplied();
             Status before = cluster.member("n1").status();
             String old = cluster.member("n1").cluster().identity().id();
-            List.of("n1", "n2", "n3").forEach(cluster::stop);
+            cluster.stop("n1");
+            long lost = cluster.awaitLeader().store().leases().grant(Duration.ofHours(1)).id();
+            List.of("n2", "n3").forEach(cluster::stop);
 
             Recovery recovery = Concord.recover(settings(cluster, true), Set.of("n2", "n3"));
 
             assertEquals(old, recovery.oldCluster());
             assertNotEquals(old, recovery.newCluster());
-            assertEquals(before.revision(), recovery.revision());
+            assertTrue(recovery.revision() > lost, recovery::toString);
             assertEquals(before.keys(), recovery.keys());
             assertTrue(recovery.index() >= before.appliedIndex(), recovery::toString);
             assertTrue(Files.isDirectory(cluster.directory("n1").resolve("replaced").resolve(old)));
 
             try (Concord alone = Concord.open(settings(cluster, false))) {
                 assertEquals(recovery.newCluster(), alone.cluster().identity().id());
-                assertEquals(before.revision(), alone.status().revision());
+                assertEquals(recovery.revision(), alone.status().revision());
                 assertEquals(before.bytes(), alone.status().bytes());
                 Store has = alone.store();
                 assertEquals(Value.of("second"), has.get("key").orElseThrow().value());
-                assertEquals(
-                        Value.of("first"), has.get(Key.of("key"), first).orElseThrow().value());
+                assertThrows(ConcordException.Compacted.class, () -> has.get(Key.of("key"), first));
+                assertThrows(
+                        ConcordException.Compacted.class,
+                        () -> has.watch(Watch.all().from(lost + 1)));
                 assertEquals(List.of(lease), has.leases().list());
                 assertEquals(List.of(Key.of("leased")), has.leases().keys(lease.id()));
                 assertEquals(1, has.indexes().lookup("number", Value.of(7)).size());
                 assertEquals(once, has.txn(ONCE));
-                assertEquals(before.revision() + 1, has.put("after", Value.of("alone")).revision());
+                assertEquals(
+                        recovery.revision() + 1, has.put("after", Value.of("alone")).revision());
             }
 
             Concord again = cluster.restart("n1");
@@ -122,7 +128,7 @@ class RecoverTest {
             Concord alone = cluster.restart("n2");
             Durable.await(() -> alone.status().ready());
             assertEquals(before.bytes(), alone.status().bytes());
-            assertEquals(before.revision(), alone.status().revision());
+            assertEquals(recovery.revision(), alone.status().revision());
         }
     }
 

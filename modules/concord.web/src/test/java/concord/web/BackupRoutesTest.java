@@ -102,7 +102,7 @@ class BackupRoutesTest {
         assertEquals(made, data(server.post("/backups/verify", named)));
         server.concord().store().put("a", Value.of(2));
         JsonNode restored = data(server.post("/backups/restore", named));
-        assertEquals(3, restored.path("revision").asLong());
+        assertEquals(server.concord().status().revision(), restored.path("revision").asLong());
         assertEquals(1, restored.path("keys").asLong());
         assertEquals(made, restored.path("backup"));
         assertEquals(Value.of(1), server.concord().store().get("a").orElseThrow().value());

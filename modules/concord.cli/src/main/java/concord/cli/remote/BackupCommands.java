@@ -25,6 +25,7 @@ public final class BackupCommands {
 
     private static final String DIRECTORY = "DIRECTORY";
     private static final String BACKUP = "BACKUP";
+    private static final String REVISION = "REVISION";
     private static final String FORCE = "--force";
     private static final String KEEP_COUNT = "--keep-count";
     private static final String KEEP_DAYS = "--keep-days";
@@ -35,7 +36,13 @@ public final class BackupCommands {
 
     /// Returns the `backup` subcommands.
     public static List<CommandSpec> all(Shell shell) {
-        return List.of(create(shell), list(shell), verify(shell), restore(shell), cleanup(shell));
+        return List.of(
+                create(shell),
+                list(shell),
+                verify(shell),
+                restore(shell),
+                continueAbove(shell),
+                cleanup(shell));
     }
 
     private static CommandSpec create(Shell shell) {
@@ -243,6 +250,25 @@ public final class BackupCommands {
             terminal.err().println(); // end the prompt's line
         }
         return line != null && line.strip().equals("yes");
+    }
+
+    private static CommandSpec continueAbove(Shell shell) {
+        return Command.ofServer(
+                        shell, "continue-above", "Continues above the revisions of a lost store.")
+                .parameter(REVISION, "Its last known revision; 0 is enough for an empty store.")
+                .note(
+                        "Fencing tokens and lease ids then do not repeat. The content stays, and"
+                                + " the history is compacted. A restore does this by itself.")
+                .example("concord backup continue-above 0")
+                .runs(BackupCommands::continueAbove);
+    }
+
+    private static int continueAbove(Call call) throws IOException {
+        long known = call.numberParameter(REVISION);
+        long revision = call.client().backups().continueAbove(known);
+        call.answer()
+                .tell("revision " + revision, json -> json.writeNumberField("revision", revision));
+        return ExitCode.OK;
     }
 
     private static CommandSpec cleanup(Shell shell) {

@@ -41,6 +41,7 @@ public final class Codec {
     private static final byte DROP_INDEX = 11;
     private static final byte GRANT_CHOSEN = 21;
     private static final byte SET_ATTRIBUTE = 22;
+    private static final byte CONTINUE_ABOVE = 24;
 
     private Codec() {}
 
@@ -114,6 +115,10 @@ public final class Codec {
                 sink.putByte(REVOKE);
                 sink.putLong(lease);
             }
+            case Command.ContinueAbove(long revision) -> {
+                sink.putByte(CONTINUE_ABOVE);
+                sink.putLong(revision);
+            }
             case Command.Permitted(var permit, var permitted) -> {
                 PermitCodec.write(sink, permit);
                 write(sink, permitted);
@@ -147,6 +152,7 @@ public final class Codec {
                             case SET_ATTRIBUTE -> readSetAttribute(source);
                             case KEEP_ALIVE -> new Command.KeepAlive(source.getLong());
                             case REVOKE -> new Command.Revoke(source.getLong());
+                            case CONTINUE_ABOVE -> new Command.ContinueAbove(source.getLong());
                             case PermitCodec.PERMITTED ->
                                     new Command.Permitted(
                                             PermitCodec.read(source), readCommand(source));

@@ -1,5 +1,6 @@
 package concord.core.command;
 
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Delete;
 import concord.core.Index;
@@ -26,6 +27,7 @@ public sealed interface Command
                 Command.SetAttribute,
                 Command.KeepAlive,
                 Command.Revoke,
+                Command.ContinueAbove,
                 Command.Permitted,
                 AccessCommand,
                 RestoreCommand {
@@ -39,7 +41,8 @@ public sealed interface Command
             case Permitted(_, Command command) -> command.addsData();
             // A full store must still record a compaction or the removal of a user.
             case SetAttribute _ -> false;
-            case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _ -> false;
+            case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _, ContinueAbove _ ->
+                    false;
             // Without the root token no client could log in to free space.
             case AccessCommand.CreateToken token -> !token.first();
             case AccessCommand.PutRole _ -> true;
@@ -134,6 +137,21 @@ public sealed interface Command
 
     /// Ends a lease and removes its keys.
     record Revoke(long lease) implements Command {}
+
+    /// Starts a new history far above a revision of another one, unless this is one already.
+    record ContinueAbove(long revision) implements Command {
+
+        /// Leaves room for all later revisions below 2^53.
+        private static final long HIGHEST = 1L << 52;
+
+        /// @throws ConcordException.InvalidRequest if the revision is negative or too high
+        public ContinueAbove {
+            if (revision < 0 || revision > HIGHEST) {
+                throw new ConcordException.InvalidRequest(
+                        "revision is " + revision + "; it must be from 0 to " + HIGHEST);
+            }
+        }
+    }
 
     /// Executes a command if its permit still holds.
     record Permitted(Permit permit, Command command) implements Command {}

@@ -34,6 +34,7 @@ final class Formats {
             case AccessCommand _ -> 3;
             case RestoreCommand _ -> 4;
             case Command.GrantChosen _, Command.SetAttribute _ -> 5;
+            case Command.ContinueAbove _ -> 6;
             case Command.Permitted(_, Command permitted) ->
                     Math.max(PermitCodec.FORMAT, of(permitted));
         };

@@ -50,6 +50,11 @@ record BackupsFace(Handler handler, Context context) implements Backups {
     }
 
     @Override
+    public long continueAbove(long revision) {
+        return handler.handle(new BackupRequest.ContinueAbove(revision), context).revision();
+    }
+
+    @Override
     public List<Backup> cleanup() {
         return handler.handle(new BackupRequest.CleanUp(), context);
     }

@@ -3,6 +3,9 @@ package concord.core.machine;
 import concord.core.command.Reply;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /// A ring buffer with one record per recent revision. Single writer, concurrent readers.
@@ -18,10 +21,14 @@ final class History {
     final Pins pins = new Pins();
 
     private volatile RevisionRecord[] ring = new RevisionRecord[SMALLEST];
+
+    /// The records before skipped revisions, until they are reclaimed. All are compacted.
+    private final NavigableMap<Long, RevisionRecord> beforeSkip = new ConcurrentSkipListMap<>();
+
     private volatile long floor;
     private long floorTime;
 
-    /// Records up to and including this revision have been reclaimed.
+    /// Records up to and including this revision have left the ring.
     private long forgotten;
 
     private long newest;
@@ -58,6 +65,19 @@ final class History {
         pins.forget(revision);
     }
 
+    /// Compacts everything and continues at a later revision.
+    void skipTo(long revision, long time) {
+        compact(newest);
+        for (long left = forgotten + 1; left <= newest; left++) {
+            beforeSkip.put(left, ring[(int) left & (ring.length - 1)]);
+        }
+        ring = new RevisionRecord[SMALLEST];
+        floor = revision;
+        floorTime = time;
+        forgotten = revision;
+        newest = revision;
+    }
+
     /// Adds the record of the next revision.
     void add(RevisionRecord step) {
         RevisionRecord[] slots = ring;
@@ -86,7 +106,7 @@ final class History {
         RevisionRecord[] slots = ring;
         RevisionRecord step =
                 (RevisionRecord) SLOT.getAcquire(slots, (int) revision & (slots.length - 1));
-        return step != null && step.revision == revision ? step : null;
+        return step != null && step.revision == revision ? step : beforeSkip.get(revision);
     }
 
     /// Returns the log time of an available revision.
@@ -134,22 +154,31 @@ final class History {
     ///
     /// @param published the newest revision visible to readers
     void forget(int atMost, long published, Entries entries) {
+        if (!beforeSkip.isEmpty()) {
+            long end = pins.forget(Math.min(published, beforeSkip.lastKey()));
+            Map<Long, RevisionRecord> free = beforeSkip.headMap(end, true);
+            free.values().forEach(step -> reclaim(step, entries));
+            free.clear();
+        }
         long wanted = Math.min(Math.min(floor, published), forgotten + atMost);
-        if (wanted <= forgotten) {
+        if (wanted <= forgotten || !beforeSkip.isEmpty()) {
             return;
         }
         long end = pins.forget(wanted);
         RevisionRecord[] slots = ring;
         for (long revision = forgotten + 1; revision <= end; revision++) {
             int slot = (int) revision & (slots.length - 1);
-            RevisionRecord step = slots[slot];
-            unforgottenBytes -= step.bytes();
-            for (int i = 0; i < step.size(); i++) {
-                entries.forgetBefore(step.chain(i), step.version(i));
-            }
+            reclaim(slots[slot], entries);
             SLOT.setRelease(slots, slot, null);
         }
         forgotten = Math.max(forgotten, end);
+    }
+
+    private void reclaim(RevisionRecord step, Entries entries) {
+        unforgottenBytes -= step.bytes();
+        for (int i = 0; i < step.size(); i++) {
+            entries.forgetBefore(step.chain(i), step.version(i));
+        }
     }
 
     /// Returns the number of compacted records not yet reclaimed.

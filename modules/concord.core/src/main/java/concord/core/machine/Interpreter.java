@@ -93,6 +93,12 @@ final class Interpreter {
                             : new Reply.Refused(
                                     Reply.Reason.OUTDATED_PERMIT,
                                     "the caller's permissions have changed; nothing was written");
+            case Command.ContinueAbove(long revision) -> {
+                if (state.history.floor() < revision + NewHistory.MARGIN) {
+                    state.beginHistory(revision, state.progress.time());
+                }
+                yield new Reply.Done(state.progress.revision());
+            }
             case AccessCommand about -> access.apply(about);
             case RestoreCommand about -> restore.apply(about);
         };

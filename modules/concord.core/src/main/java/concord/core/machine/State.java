@@ -70,8 +70,8 @@ final class State {
 
     /// Builds the successor state from a backup, leaving this state unchanged. The log position and
     /// member sessions carry over, and the idempotency records of both states are merged. Revisions
-    /// continue above both, without history. Keys and leases keep the TTL that remained when the
-    /// backup was taken.
+    /// continue in a [NewHistory]. Keys and leases keep the TTL that remained when the backup was
+    /// taken.
     State restored(FileReader file) throws IOException {
         State fresh = new State();
         file.read(image -> SnapshotFormat.read(image, fresh.parts(), format));
@@ -80,7 +80,12 @@ final class State {
             throw new ConcordException.Damaged("the backup image contains history");
         }
         fresh.prolong(Math.subtractExact(progress.time(), fresh.progress.time()));
-        long revision = Math.max(progress.revision(), fresh.progress.revision()) + 1;
+        long known = fresh.progress.revision();
+        long first =
+                format < NewHistory.FORMAT
+                        ? known + 1
+                        : NewHistory.firstRevision(known, progress.time());
+        long revision = Math.max(progress.revision() + 1, first);
         fresh.progress.goOn(progress.position(), revision);
         fresh.history.start(revision, progress.time());
         fresh.answers.merge(answers, progress.time());
@@ -88,6 +93,16 @@ final class State {
         fresh.attributes.keepLogin(attributes.table());
         fresh.derive();
         return fresh;
+    }
+
+    /// Continues in a [NewHistory] with the same content.
+    ///
+    /// @param known the last known revision of the lost history
+    void beginHistory(long known, long timeMillis) {
+        long revision =
+                Math.max(progress.revision() + 1, NewHistory.firstRevision(known, timeMillis));
+        progress.goOn(progress.position(), revision);
+        history.skipTo(revision, progress.time());
     }
 
     /// Reads a backup's file and hands out its image.

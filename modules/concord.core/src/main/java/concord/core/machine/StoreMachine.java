@@ -398,6 +398,14 @@ public final class StoreMachine implements Machine {
     }
 
     @Override
+    public void beginHistory(long wallClockMillis) {
+        State state = published.state;
+        state.beginHistory(
+                state.progress.revision(), Math.max(wallClockMillis, state.progress.time()));
+        tell(state);
+    }
+
+    @Override
     public void release() {
         published = publish(new State());
     }

@@ -78,6 +78,14 @@ public sealed interface BackupRequest<R> extends Request<R> {
         }
     }
 
+    /// Starts a new history above a revision of another store.
+    record ContinueAbove(long revision) implements BackupRequest<Changed> {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.BACKUP_CONTINUE_ABOVE;
+        }
+    }
+
     /// Deletes old backups by the settings.
     record CleanUp() implements BackupRequest<List<Backup>> {
         @Override

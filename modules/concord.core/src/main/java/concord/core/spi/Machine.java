@@ -81,6 +81,12 @@ public interface Machine {
     ///   unknown version
     Position restore(InputStream image) throws IOException;
 
+    /// Continues above every revision that lost members can have reached, and compacts everything
+    /// before. An engine calls this on the state that it recovers a cluster from.
+    ///
+    /// @param wallClockMillis the present time
+    default void beginHistory(long wallClockMillis) {}
+
     /// Releases the memory of the state. Called at most once, as the last call on the machine.
     default void release() {}
 

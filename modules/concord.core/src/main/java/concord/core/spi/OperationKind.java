@@ -126,7 +126,9 @@ public enum OperationKind {
     /// Authentication is turned on through the etcd API.
     AUTH_ENABLE("auth.enable", ADMIN),
     /// Authentication is turned off through the etcd API.
-    AUTH_DISABLE("auth.disable", ADMIN);
+    AUTH_DISABLE("auth.disable", ADMIN),
+    /// The store starts a new history above a revision of another one.
+    BACKUP_CONTINUE_ABOVE("backup.continue_above", ADMIN);
 
     private final String text;
     private final Nature nature;

@@ -100,7 +100,7 @@ public final class LocalHandler implements Handler {
             case IndexRequest<?> index -> answer(index, context);
             case AccessRequest<?> access -> answer(access, context);
             case MemberRequest<?> member -> answer(member);
-            case BackupRequest<?> backup -> answer(backup);
+            case BackupRequest<?> backup -> answer(backup, context);
             case AuditRequest<?> audit -> answer(audit);
             case ProtocolRequest<?> protocol -> answer(protocol, context);
         };
@@ -190,7 +190,7 @@ public final class LocalHandler implements Handler {
         };
     }
 
-    private Object answer(BackupRequest<?> request) {
+    private Object answer(BackupRequest<?> request, Context context) {
         return switch (request) {
             case BackupRequest.Create _ -> backups.create();
             case BackupRequest.Download _ -> backups.download();
@@ -199,6 +199,8 @@ public final class LocalHandler implements Handler {
             case BackupRequest.VerifyFile(var file) -> backups.verify(file);
             case BackupRequest.Restore(String name) -> backups.restore(name);
             case BackupRequest.RestoreFile(var file) -> backups.restore(file);
+            case BackupRequest.ContinueAbove(long revision) ->
+                    change(new Command.ContinueAbove(revision), context);
             case BackupRequest.CleanUp _ -> backups.cleanup();
             case BackupRequest.CleanUpBut(int count, Duration age) -> backups.cleanup(count, age);
         };

@@ -276,6 +276,7 @@ record GuardedOperation(String name, Scope scope, Set<Permission> needs, Call ca
                 admin(
                         "restore streamed backup",
                         (access, _) -> access.backups().restore(InputStream.nullInputStream())),
+                admin("continue above", (access, _) -> access.backups().continueAbove(-1)),
                 admin("clean up backups", (access, _) -> access.backups().cleanup()),
                 admin(
                         "clean up some backups",

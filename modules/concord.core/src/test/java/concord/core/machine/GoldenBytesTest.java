@@ -204,6 +204,14 @@ class GoldenBytesTest {
     }
 
     @Test
+    void theCommandThatStartsANewHistory() throws IOException {
+        Command command = new Command.ContinueAbove(302);
+        assertGolden("command-format-6-history.txt", Map.of("continue-above", command), Map.of());
+        assertEquals(6, command.format());
+        assertEquals(6, Codec.FORMAT, "the newest format has no golden file");
+    }
+
+    @Test
     void commandsAndRepliesThatFormat5Adds() throws IOException {
         var nested =
                 new TxnResult(

@@ -199,7 +199,8 @@ final class Model {
                 yield new Reply.Done(revision);
             }
             case AccessCommand _ -> throw new IllegalArgumentException("knows no tokens");
-            case RestoreCommand _ -> throw new IllegalArgumentException("knows no backups");
+            case RestoreCommand _, Command.ContinueAbove _ ->
+                    throw new IllegalArgumentException("knows no backups");
         };
     }
 

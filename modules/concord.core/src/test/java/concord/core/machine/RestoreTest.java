@@ -101,7 +101,9 @@ class RestoreTest {
     }
 
     @Test
-    void theWholeStateIsReplacedAndRevisionsGoOnAboveBoth() throws IOException {
+    void theWholeStateIsReplacedAndRevisionsGoOnAboveBothInFormat5() throws IOException {
+        source.format = 5;
+        target.format = 5;
         source.ride(List.of(put("a"), put("b")));
         target.ride(List.of(put("b"), put("c"), put("c"), put("c"), put("d")));
         assertEquals(new Reply.Counted(2, 6), restore(target, backup(source)));
@@ -268,15 +270,15 @@ class RestoreTest {
         target.ride(List.of(put("old"), put("older")));
         View old = target.machine.view(OptionalLong.empty());
         source.ride(put("new"));
-        restore(target, backup(source));
-        assertEquals(3, target.machine.oldestRevision());
+        long first = ((Reply.Counted) restore(target, backup(source))).revision();
+        assertEquals(first, target.machine.oldestRevision());
         assertThrows(
                 ConcordException.Compacted.class, () -> target.machine.view(OptionalLong.of(2)));
         ConcordException.Compacted compacted =
                 assertThrows(
                         ConcordException.Compacted.class,
                         () -> target.machine.changes(2, ChangeFilter.of(concord.core.Watch.all())));
-        assertEquals(4, compacted.oldestRevision());
+        assertEquals(first + 1, compacted.oldestRevision());
         try (old) {
             assertNotNull(old.get(key("old")));
         }
@@ -305,7 +307,7 @@ class RestoreTest {
         entry.add(put("after"));
         target.ride(entry);
         assertNull(target.machine.get(key("before")));
-        assertEquals(3, target.machine.counts().revision());
+        assertEquals(target.machine.oldestRevision() + 1, target.machine.counts().revision());
         assertEquals(2, target.machine.counts().keys());
     }
 

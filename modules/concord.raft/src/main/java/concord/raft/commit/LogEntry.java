@@ -2,6 +2,7 @@ package concord.raft.commit;
 
 import concord.core.ConcordException;
 import concord.core.spi.Origin;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -83,10 +84,15 @@ public record LogEntry(
     ///
     /// @throws ConcordException.Damaged if it is truncated or has an unknown version
     public static LogEntry read(ByteBuffer entry) {
-        if (entry.remaining() < FLAGS_OFFSET) {
-            throw new ConcordException.Damaged(
-                    "truncated log entry of " + entry.remaining() + " bytes");
+        int length = entry.remaining();
+        try {
+            return parse(entry);
+        } catch (BufferUnderflowException e) {
+            throw new ConcordException.Damaged("truncated log entry of " + length + " bytes");
         }
+    }
+
+    private static LogEntry parse(ByteBuffer entry) {
         byte version = entry.get();
         if (version < OLDEST_VERSION || version > VERSION) {
             throw new ConcordException.Damaged(

@@ -112,6 +112,7 @@ public final class ClusterRecovery {
             Collection<Peer> peers = peers(members, network);
             survivors.requireNone(peers);
             TermIndex last = group.replay(machine, observer);
+            machine.beginHistory(surroundings.wallClock().millis());
             // The new configuration takes the index after the last entry.
             TermIndex at =
                     TermIndex.valueOf(Math.max(group.term(), last.getTerm()), last.getIndex() + 1);

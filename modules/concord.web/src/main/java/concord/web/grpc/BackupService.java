@@ -10,6 +10,8 @@ import concord.proto.v1.BackupFile;
 import concord.proto.v1.BackupGrpc;
 import concord.proto.v1.CleanupBackupsRequest;
 import concord.proto.v1.CleanupBackupsResponse;
+import concord.proto.v1.ContinueAboveRequest;
+import concord.proto.v1.ContinueAboveResponse;
 import concord.proto.v1.CreateBackupRequest;
 import concord.proto.v1.CreateBackupResponse;
 import concord.proto.v1.ListBackupsRequest;
@@ -52,6 +54,7 @@ final class BackupService {
                         BackupGrpc.getVerifyMethod(), Method.Patience.A_MINUTE, this::verify),
                 Method.streamed(
                         BackupGrpc.getRestoreMethod(), Method.Patience.A_MINUTE, this::restore),
+                Method.single(BackupGrpc.getContinueAboveMethod(), this::continueAbove),
                 Method.single(BackupGrpc.getCleanupMethod(), this::cleanup));
     }
 
@@ -146,6 +149,12 @@ final class BackupService {
                             });
                             return upload;
                         });
+    }
+
+    private ContinueAboveResponse continueAbove(Call call, ContinueAboveRequest request) {
+        return ContinueAboveResponse.newBuilder()
+                .setRevision(backups(call).continueAbove(request.getRevision()))
+                .build();
     }
 
     private CleanupBackupsResponse cleanup(Call call, CleanupBackupsRequest request) {
