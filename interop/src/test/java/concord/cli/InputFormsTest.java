@@ -104,6 +104,25 @@ class InputFormsTest {
         assertFalse(Files.exists(directory.resolve("o.json")));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'header':{'revision':5000},'kvs':[{'key':'YQ==','mod_revision':2,'value':'MQ=='}]}",
+                "{'key':'YQ==','mod_revision':'5000','value':'MQ=='}"
+            })
+    void keys_of_etcd_get_revisions_above_those_of_etcd(String file) {
+        concord.typing(file.replace('\'', '"')).run("import", "-", "--raw", "--dry-run").ok();
+        assertEquals(0, concord.member().status().revision());
+
+        concord.run("import", "-", "--raw").ok();
+        assertTrue(concord.member().store().get("a").orElseThrow().modRevision() > 5000);
+    }
+
+    @Test
+    void an_empty_file_is_named() {
+        assertSays("standard input is empty", concord.typing("").run("import", "-").warned());
+    }
+
     @Test
     void a_dry_run_writes_nothing() {
         concord.typing("{\"key\":\"a\",\"value\":1}\n".repeat(150));

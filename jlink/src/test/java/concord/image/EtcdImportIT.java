@@ -104,6 +104,7 @@ class EtcdImportIT {
         assertEnds(concord(command + " --replace"), 0, "2 leases imported at etcd revision 4");
 
         assertEquals(124, store.count(Range.all()));
+        assertTrue(store.get("json").orElseThrow().modRevision() > 1_000_000_000, "a new history");
         assertBytesKept();
         assertEquals(List.of(Key.of("leased")), store.leases().keys(lease));
         assertEquals(900, store.leases().get(keyless).orElseThrow().ttl().toSeconds());

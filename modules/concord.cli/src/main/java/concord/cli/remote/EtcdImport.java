@@ -65,10 +65,28 @@ final class EtcdImport {
             Source source = new Source(etcd, range);
             Position start = source.head();
             makeRoom(source);
+            if (!dryRun) {
+                continueAbove(call, start.revision());
+            }
             exitCode.complete(copy(source, start));
             return exitCode.join();
         } finally {
             exitCode.complete(ExitCode.FAILED);
+        }
+    }
+
+    /// Keeps etcd's revisions, which its clients hold as fencing tokens and watch positions, from
+    /// repeating. The keys are still worth importing without an admin token or to an older server.
+    static void continueAbove(Call call, long revision) throws IOException {
+        try {
+            var _ = call.client().backups().continueAbove(revision);
+        } catch (ConcordException e) {
+            call.shell()
+                    .terminal()
+                    .complain(
+                            ("revisions may repeat those of etcd (%s); before its clients connect,"
+                                            + " run 'concord backup continue-above %d'")
+                                    .formatted(e.getMessage(), revision));
         }
     }
 

@@ -147,6 +147,9 @@ final class ImportCommand {
         if (call.flag(DRY_RUN)) {
             return check.report(survey);
         }
+        if (survey.etcdRevision() > 0) {
+            EtcdImport.continueAbove(call, survey.etcdRevision());
+        }
         boolean decodes = options.raw() && survey.isBase64();
         ImportCommand write =
                 new ImportCommand(call, file, decodes ? options.asBase64() : options, true);
@@ -160,6 +163,9 @@ final class ImportCommand {
 
     /// @param whole the survey of the first pass
     private int report(ImportSurvey whole) throws IOException {
+        if (file.size() == 0) {
+            warn(" is empty, as after an export that found no keys or failed");
+        }
         if (!leftOut.isEmpty()) {
             warn(": ignored " + leftOut);
         }
