@@ -211,6 +211,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     private void enter(ClusterId joined, Collection<Peer> members) throws IOException {
+        assert directory.cluster().equals(Optional.of(joined))
+                : "a member votes only in a cluster whose id it has on disk (dissertation, §3.8)";
         raft.join(joined, members);
         cluster =
                 new RaftCluster(
@@ -233,6 +235,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     CompletableFuture<Void> learnTime() {
+        assert !formation.precedesJoin(raft.configuration().orElseThrow().getLogEntryIndex())
+                : "a leader has every committed entry (Raft paper, §5.4.1)";
         return maintenance.learnTime();
     }
 

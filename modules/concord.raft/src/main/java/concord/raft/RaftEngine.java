@@ -350,6 +350,8 @@ final class RaftEngine implements Engine, LogListener {
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "periodic maintenance failed", e);
+        } catch (Error e) { // the executor would end the task without a word
+            onFailed("periodic maintenance failed (" + e + "); start the member again", e);
         }
     }
 
@@ -357,6 +359,8 @@ final class RaftEngine implements Engine, LogListener {
     private void purgeLog() {
         try {
             long index = snapshots.cleanUp();
+            assert index <= snapshots.durableIndex()
+                    : "only a durable snapshot lets the log be purged (Raft paper, §7)";
             if (index >= 0 && stopped.get() == null) {
                 mode.purgeLog(index);
             }

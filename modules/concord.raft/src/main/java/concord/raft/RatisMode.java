@@ -43,6 +43,11 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
         return raft().committedIndex();
     }
 
+    @Override
+    public final OptionalLong termAt(long index) {
+        return raft().termAt(index);
+    }
+
     /// The member acts as leader once it knows the log time.
     @Override
     public final void elected() {

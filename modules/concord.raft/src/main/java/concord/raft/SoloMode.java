@@ -135,6 +135,8 @@ final class SoloMode implements RaftMode {
     }
 
     private void lead(SoloLog log) {
+        assert log.lastIndex() > logEnd
+                : "a leader commits an entry of its own term before it serves (Raft paper, §8)";
         var started =
                 new SoloWriter(log, machine, member.clock(), member.common().now().commandFormat());
         writer = started;

@@ -152,7 +152,10 @@ public final class Snapshots {
     public void joinLog() throws IOException {
         Segments segments = Segments.in(log);
         segments.requireFrom(durableIndex);
-        segments.delete(segments.purgeIndex(durableIndex, keepBytes()));
+        long covered = segments.purgeIndex(durableIndex, keepBytes());
+        assert covered <= durableIndex
+                : "only a durable snapshot lets the log be purged (Raft paper, §7)";
+        segments.delete(covered);
     }
 
     /// Deletes old snapshots.

@@ -132,6 +132,8 @@ public final class SoloLog implements Closeable {
         if (failed) {
             throw new IOException("an earlier write has failed");
         }
+        assert entry.getIndex() == lastIndex + 1 && entry.getTerm() == term
+                : "a leader only appends, in its own term (Raft paper, §5.3)";
         failed = true; // until the entry is durable
         if (writer.size() >= segmentBytes) {
             writer.trim();

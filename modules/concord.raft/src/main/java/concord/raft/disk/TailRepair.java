@@ -64,6 +64,8 @@ public final class TailRepair {
             case Finding.Damaged(long offset) -> throw damaged(segment, offset);
             case Finding.Torn(long offset, long bytes) -> {
                 Path copy = copy(segment, copies);
+                assert open.isOpen() && Files.size(copy) == content.length
+                        : "only a torn tail is cut, and only after a copy";
                 rewrite(segment, Arrays.copyOf(content, Math.toIntExact(offset)));
                 observer.on(new Event.TailRepaired(segment, offset, bytes, copy));
             }

@@ -146,6 +146,8 @@ public final class Membership {
     }
 
     private void change(Collection<RaftPeer> before, List<RaftPeer> after) {
+        assert !after.isEmpty() && after.stream().filter(it -> !before.contains(it)).count() <= 1
+                : "a change adds at most one voter, which has caught up (dissertation, §4.2.1)";
         var _ = new MajorityCheck(view, links, leadershipTransfer).require(before, after);
         MembershipReplies.awaitChange(raft.change(before, after), CHANGE_LIMIT);
     }

@@ -42,6 +42,9 @@ public final class ReadBarrier implements AutoCloseable {
         /// The last log index known to be committed.
         long committedIndex();
 
+        /// The term of an entry, if the log still has it.
+        OptionalLong termAt(long index);
+
         /// The voters of each configuration whose majority is required.
         List<Electorate> electorates();
     }
@@ -152,6 +155,8 @@ public final class ReadBarrier implements AutoCloseable {
         OptionalLong term = raft.leads();
         if (term.isPresent()) {
             long index = raft.committedIndex();
+            assert raft.termAt(index).orElse(Long.MAX_VALUE) >= term.getAsLong()
+                    : "a leader serves reads only from its own term on (dissertation, §6.4)";
             return level == Consistency.STRONG
                     ? confirmed(term.getAsLong()).thenApply(_ -> index)
                     : CompletableFuture.completedFuture(index);
@@ -180,6 +185,11 @@ public final class ReadBarrier implements AutoCloseable {
     }
 
     private CompletableFuture<Void> majority(Electorate electorate, long term) {
+        assert electorate.others().stream().map(Peer::id).distinct().count()
+                                == electorate.others().size()
+                        && electorate.others().size() + (electorate.hasSelf() ? 1 : 0)
+                                <= electorate.voters()
+                : "only voters confirm a term, each once (dissertation, §6.4)";
         if (electorate.needed() <= 0) {
             return PASSED;
         }

@@ -164,6 +164,17 @@ public final class RaftMember {
         return now == null ? -1 : now.getRaftLog().getLastCommittedIndex();
     }
 
+    /// The term of an entry; empty if it is purged or the log is closed.
+    public OptionalLong termAt(long index) {
+        RaftServer.Division now = division;
+        try {
+            TermIndex entry = now == null ? null : now.getRaftLog().getTermIndex(index);
+            return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.getTerm());
+        } catch (IllegalStateException e) {
+            return OptionalLong.empty();
+        }
+    }
+
     /// The newest configuration in the log.
     public Optional<RaftConfiguration> configuration() {
         return Optional.ofNullable(division).map(RaftServer.Division::getRaftConf);
