@@ -103,6 +103,11 @@ class AppliedIndexTest {
         }
 
         @Override
+        public OptionalLong termAt(long index) {
+            return OptionalLong.empty();
+        }
+
+        @Override
         public long committedIndex() {
             return 7;
         }
