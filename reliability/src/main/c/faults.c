@@ -25,6 +25,9 @@
 
 enum { FILES = 4096, TABLE_OFFSET = 4096, BILLION = 1000000000 };
 
+/* As syncs_fail: the sync fails as on Linux, where no later one writes its bytes. */
+enum { FAIL_AND_DROP = 2 };
+
 /* Written by the harness; the counters by this library. */
 struct control {
     int64_t clock_offset_nanos;
@@ -45,6 +48,8 @@ struct file {
     int64_t dirty_from, dirty_to;
     int64_t syncing_from, syncing_to;
     int64_t ever_synced;
+    /* Readable, but never to reach the disk unless it is written again. */
+    int64_t cached_from, cached_to;
 };
 
 static struct control *control;
@@ -120,6 +125,16 @@ static void extend(int64_t *from, int64_t *to, int64_t start, int64_t end) {
     }
 }
 
+/* Takes [start, end) out of a range. Of two remaining parts it keeps the first. */
+static void shrink(int64_t *from, int64_t *to, int64_t start, int64_t end) {
+    if (end <= start || end <= *from || start >= *to) return;
+    if (start > *from) {
+        *to = start;
+    } else {
+        *from = end;
+    }
+}
+
 /* Notes a write before it is made. Returns -1 when it has to fail. */
 static int written(int fd, int64_t offset, size_t length) {
     if (!control) return 0;
@@ -133,7 +148,10 @@ static int written(int fd, int64_t offset, size_t length) {
         int flags = fcntl(fd, F_GETFL);
         struct stat st;
         if ((flags & O_APPEND) && fstat(fd, &st) == 0) offset = st.st_size;
-        if (!fails) extend(&file->dirty_from, &file->dirty_to, offset, offset + (int64_t) length);
+        if (!fails) {
+            extend(&file->dirty_from, &file->dirty_to, offset, offset + (int64_t) length);
+            shrink(&file->cached_from, &file->cached_to, offset, offset + (int64_t) length);
+        }
     }
     pthread_mutex_unlock(&lock);
     if (fails) errno = EIO;
@@ -150,7 +168,10 @@ static int synced(int fd, int (*sync)(int)) {
         nothing = control->syncs_do_nothing;
         fails = control->syncs_fail;
         delay = control->sync_delay_millis;
-        if (!nothing && !fails) {
+        if (fails == FAIL_AND_DROP) {
+            extend(&file->cached_from, &file->cached_to, file->dirty_from, file->dirty_to);
+            file->dirty_from = file->dirty_to = 0;
+        } else if (!nothing && !fails) {
             extend(&file->syncing_from, &file->syncing_to, file->dirty_from, file->dirty_to);
             file->dirty_from = file->dirty_to = 0;
         }

@@ -5,6 +5,8 @@ import concord.reliability.check.Legacy;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
 import concord.reliability.fault.Fault;
+import concord.reliability.fault.FirstMember;
+import concord.reliability.fault.Scene;
 import concord.reliability.world.Machine;
 import concord.reliability.world.World;
 import java.nio.file.Path;
@@ -47,12 +49,16 @@ public final class Main {
         IO.println("seed " + plan.seed() + ": " + plan);
         Report report = new Report();
         try (World world = World.make(config(root, plan))) {
-            if (open(world, plan, report)) {
+            if (plan.rebuildsFirstMember()) {
+                rebuildFirstMember(world, plan, report);
+            }
+            if (plan.sabotage() != Sabotage.EARLY_VOTE && open(world, plan, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
                     ShownIsDurable.check(world, report, new SplittableRandom(plan.seed()));
                 }
                 periods(world, plan, report);
             }
+            world.failedAssertions().forEach(report::anomaly);
         }
         report.sumUp(plan);
         return report.isClean();
@@ -64,7 +70,8 @@ public final class Main {
                 switch (plan.sabotage()) {
                     case NO_BARRIER -> "no-barrier";
                     case WALL_CLOCK_EXPIRY -> "wall-clock-expiry";
-                    case NONE, NO_FSYNC -> "none";
+                    case BLIND_REENTRY -> "blind-reentry";
+                    case NONE, NO_FSYNC, EARLY_VOTE -> "none";
                 };
         return new World.Config(
                 plan.members(),
@@ -79,6 +86,12 @@ public final class Main {
                         "--agent-broken=" + broken));
     }
 
+    private static void rebuildFirstMember(World world, Plan plan, Report report) {
+        Probe probe = new Probe(world.machines());
+        Scene scene = plan.scene(world, probe, report, new SplittableRandom(plan.seed()));
+        new FirstMember(scene, plan.sabotage() == Sabotage.EARLY_VOTE).play();
+    }
+
     private static boolean open(World world, Plan plan, Report report) {
         Probe probe = new Probe(world.machines());
         world.machines().forEach(Machine::start);
@@ -90,6 +103,10 @@ public final class Main {
             if (!machine.isUnderControl()) {
                 report.anomaly(
                         "faults.c does not intercept the clock or the syncs of " + machine.name());
+                return false;
+            }
+            if (!probe.asserts(machine)) {
+                report.anomaly("assertions are off in " + machine.name());
                 return false;
             }
         }
@@ -117,6 +134,7 @@ public final class Main {
             new Period(world, plan, report, probe, number, random.split())
                     .run(faults)
                     .ifPresent(legacies::add);
+            world.failedAssertions().forEach(report::anomaly);
             if (plan.sabotage() != Sabotage.NONE && !report.isClean()) {
                 return;
             }

@@ -13,12 +13,12 @@ import concord.reliability.check.Revisions;
 import concord.reliability.check.SecondOpinion;
 import concord.reliability.check.Stream;
 import concord.reliability.check.Streams;
+import concord.reliability.check.Tenures;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
 import concord.reliability.client.Workload;
 import concord.reliability.fault.Fault;
 import concord.reliability.fault.Injector;
-import concord.reliability.fault.Scene;
 import concord.reliability.world.Machine;
 import concord.reliability.world.World;
 import concord.testkit.Findings;
@@ -89,22 +89,18 @@ final class Period {
         }
         inject(faults);
         awaitService();
+        long serving = System.nanoTime();
         Waiting.pass(CALM);
+        if (!Waiting.until(() -> workload.wereAllGrantedAfter(serving), PATIENCE)) {
+            report.anomaly("a lock or an election has no new holder after the faults");
+        }
         workload.stopAsking();
         return check(
                 workload, from.get(), faults.stream().anyMatch(it -> it.kind().overrunsHistory()));
     }
 
     private void inject(List<Fault> faults) {
-        Injector injector =
-                new Injector(
-                        new Scene(
-                                world,
-                                probe,
-                                report,
-                                random.split(),
-                                Duration.ofSeconds(plan.serveWithinSeconds()),
-                                plan.otherImage()));
+        Injector injector = new Injector(plan.scene(world, probe, report, random.split()));
         Deque<Runnable> ends = new ArrayDeque<>();
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
@@ -210,6 +206,7 @@ final class Period {
         }
         Revisions.check(calls).forEach(report::anomaly);
         Lifetimes.check(recording, streams).forEach(report::anomaly);
+        Tenures.check(recording.tenures()).forEach(report::anomaly);
         Findings second = SecondOpinion.check(calls, streams, from, prefix);
         second.violations().stream().limit(SHOWN).forEach(report::anomaly);
         report.undecided(second.undecided());

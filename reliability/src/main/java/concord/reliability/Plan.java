@@ -1,8 +1,13 @@
 package concord.reliability;
 
+import concord.reliability.client.Probe;
 import concord.reliability.fault.FaultKind;
+import concord.reliability.fault.Journal;
+import concord.reliability.fault.Scene;
+import concord.reliability.world.World;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -11,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /// The options of a run.
@@ -44,7 +50,8 @@ record Plan(
               --only LIST           faults to draw from, such as slow,flip (default: all)
               --image DIR           image to run (default: jlink/target/image)
               --other-image DIR     a second build, for the fault 'build'
-              --sabotage WHAT       %s: a bug that must make the run fail
+              --sabotage WHAT       a bug that must make the run fail:
+                                    %s
               --directory DIR       data root, emptied first (default: reliability/target/world)
               --serve-within S      time for all members to serve once all are open (default: 20)
               --help                show this help
@@ -121,6 +128,19 @@ record Plan(
 
     private static <E extends Enum<E>> E constant(Class<E> type, String name) {
         return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /// Returns the context for faults.
+    Scene scene(World world, Probe probe, Journal journal, RandomGenerator random) {
+        return new Scene(
+                world, probe, journal, random, Duration.ofSeconds(serveWithinSeconds), otherImage);
+    }
+
+    /// Whether the run begins with the fault `first-member`.
+    boolean rebuildsFirstMember() {
+        return members > 1
+                && (sabotage == Sabotage.EARLY_VOTE
+                        || (sabotage == Sabotage.NONE && faults.contains(FaultKind.FIRST_MEMBER)));
     }
 
     /// Whether every build in the run can open an etcd port.

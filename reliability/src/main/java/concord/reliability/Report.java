@@ -17,6 +17,7 @@ final class Report implements Journal {
     private final long start = System.nanoTime();
     private final Tally tally = new Tally();
     private final Map<String, Integer> faults = new TreeMap<>();
+    private final Map<String, Integer> memberChanges = new TreeMap<>();
     private final List<String> anomalies = new ArrayList<>();
     private final List<Long> recoveries = new ArrayList<>();
     private int periods;
@@ -40,12 +41,18 @@ final class Report implements Journal {
         IO.println("%7.1f s  %s".formatted((System.nanoTime() - start) / 1e9, text));
     }
 
-    void fault(FaultKind kind) {
+    @Override
+    public synchronized void fault(FaultKind kind) {
         faults.merge(kind.toString(), 1, Integer::sum);
     }
 
     @Override
-    public void anomaly(String text) {
+    public synchronized void memberChange(String outcome) {
+        memberChanges.merge(outcome, 1, Integer::sum);
+    }
+
+    @Override
+    public synchronized void anomaly(String text) {
         anomalies.add(text);
         event("ANOMALY " + text);
     }
@@ -68,6 +75,10 @@ final class Report implements Journal {
         return anomalies.isEmpty();
     }
 
+    private long count(String calls) {
+        return tally.counts().getOrDefault(calls, 0L);
+    }
+
     /// Prints the summary.
     void sumUp(Plan plan) {
         StringBuilder text = new StringBuilder();
@@ -83,6 +94,14 @@ final class Report implements Journal {
                 .forEach((name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
         text.append("faults\n");
         faults.forEach((name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
+        text.append("member changes\n");
+        memberChanges.forEach(
+                (name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
+        text.append(
+                "lock grants %,d, leader terms %,d%n"
+                        .formatted(
+                                count("lock granted") + count("reentrant lock granted"),
+                                count("leader granted")));
         text.append(
                 "histories checked %,d, undecided by the second opinion %,d, states compared %,d%n"
                         .formatted(histories, undecided, stateComparisons));

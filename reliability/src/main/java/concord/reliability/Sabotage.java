@@ -9,5 +9,9 @@ enum Sabotage {
     /// Expiry uses the wall clock of the serving member.
     WALL_CLOCK_EXPIRY,
     /// Syncs do nothing.
-    NO_FSYNC
+    NO_FSYNC,
+    /// Locking a lost lock again succeeds.
+    BLIND_REENTRY,
+    /// A new member forgets that it has yet to catch up, and stands for election.
+    EARLY_VOTE
 }

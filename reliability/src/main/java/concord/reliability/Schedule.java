@@ -30,6 +30,7 @@ final class Schedule {
         this.kinds =
                 plan.faults().stream()
                         .filter(kind -> plan.members() > 1 || !kind.needsOthers())
+                        .filter(kind -> kind != FaultKind.FIRST_MEMBER) // precedes the periods
                         .toList();
     }
 
@@ -83,7 +84,8 @@ final class Schedule {
     /// Returns faults that expose the injected bug.
     static List<Fault> revealing(Sabotage sabotage) {
         return switch (sabotage) {
-            case NONE -> List.of();
+            case NONE, EARLY_VOTE -> List.of();
+            case BLIND_REENTRY -> repeated(4, FaultKind.PAUSE, Duration.ofSeconds(5));
             case NO_BARRIER -> repeated(2, FaultKind.PARTITION, Duration.ofSeconds(5));
             case WALL_CLOCK_EXPIRY -> repeated(2, FaultKind.CLOCK, Duration.ofSeconds(4));
             // A second power loss might leave no member able to open and reveal the loss.

@@ -21,13 +21,16 @@ class ScheduleTest {
         Schedule schedule = new Schedule(plan);
         Random random = new Random(1);
 
+        Set<FaultKind> all = Enumall;
+        all.remove(FaultKind.FIRST_MEMBER);
+
         Set<FaultKind> first =
                 Stream.generate(() -> schedule.next(Duration.ofSeconds(30), random))
                         .flatMap(List::stream)
-                        .limit(plan.faults().size())
+                        .limit(all.size())
                         .map(Fault::kind)
                         .collect(Collectors.toSet());
 
-        assertEquals(Set.copyOf(plan.faults()), first);
+        assertEquals(all, first);
     }
 }

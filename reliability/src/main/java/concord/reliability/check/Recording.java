@@ -1,5 +1,6 @@
 package concord.reliability.check;
 
+import concord.reliability.check.Tenures.Tenure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
@@ -28,6 +29,7 @@ public final class Recording {
     private final Queue<Recorded> calls = new ConcurrentLinkedQueue<>();
     private final Queue<Mortal> mortals = new ConcurrentLinkedQueue<>();
     private final Queue<Look> looks = new ConcurrentLinkedQueue<>();
+    private final Queue<Tenure> tenures = new ConcurrentLinkedQueue<>();
 
     /// Adds a call.
     public void add(Recorded call) {
@@ -47,6 +49,16 @@ public final class Recording {
     /// Adds a read of a key with a time to live.
     public void add(Look look) {
         looks.add(look);
+    }
+
+    /// Adds a grant of a lock or a leadership, once it has ended.
+    public void add(Tenure tenure) {
+        tenures.add(tenure);
+    }
+
+    /// The grants that have ended.
+    public List<Tenure> tenures() {
+        return List.copyOf(tenures);
     }
 
     /// The calls so far.

@@ -8,11 +8,9 @@ import concord.reliability.world.Machine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Makes one-off requests to members: leadership, readiness, contents and membership.
 public final class Probe {
@@ -52,10 +50,20 @@ public final class Probe {
     public boolean serves(Machine machine) {
         String key = "probe/" + machine.name();
         String value = Long.toString(++number);
-        return put(machine, key, value).isPresent()
-                && ask(machine, Connection.request("get").put("key", key), PATIENCE_MILLIS)
-                        .filter(answer -> answer.path("value").asText().equals(value))
-                        .isPresent();
+        return put(machine, key, value).isPresent() && get(machine, key).equals(Optional.of(value));
+    }
+
+    /// Reads a value with a strong read.
+    public Optional<String> get(Machine machine, String key) {
+        return ask(machine, Connection.request("get").put("key", key), PATIENCE_MILLIS)
+                .map(answer -> answer.path("value").asText());
+    }
+
+    /// Whether Concord's `assert`s are switched on in a member.
+    public boolean asserts(Machine machine) {
+        return ask(machine, Connection.request("status"), LONG_PATIENCE_MILLIS)
+                .filter(status -> status.path("asserts").asBoolean())
+                .isPresent();
     }
 
     /// Puts a key.
@@ -113,13 +121,15 @@ public final class Probe {
         return ask(leader, request, LONG_PATIENCE_MILLIS).isPresent();
     }
 
-    /// The members of the cluster, as a member knows them.
-    public Optional<Set<String>> members(Machine through) {
+    /// The members of the cluster with their roles, as the leader knows them.
+    public Optional<Map<String, String>> roles(Machine through) {
         return ask(through, Connection.request("members"), PATIENCE_MILLIS)
                 .map(answer -> {
-                    Set<String> ids = new HashSet<>();
-                    answer.path("members").forEach(it -> ids.add(it.path("id").asText()));
-                    return ids;
+                    Map<String, String> roles = new HashMap<>();
+                    answer.path("members")
+                            .forEach(it ->
+                                    roles.put(it.path("id").asText(), it.path("role").asText()));
+                    return roles;
                 });
     }
 
@@ -140,6 +150,19 @@ public final class Probe {
         return answer(
                 through,
                 Connection.request("remove").put("id", removed.name()),
+                LONG_PATIENCE_MILLIS);
+    }
+
+    /// Replaces a member with one that is waiting to join.
+    ///
+    /// @return the response
+    public JsonNode replace(Machine through, Machine old, Machine successor, String address) {
+        return answer(
+                through,
+                Connection.request("replace")
+                        .put("id", old.name())
+                        .put("new_id", successor.name())
+                        .put("address", address),
                 LONG_PATIENCE_MILLIS);
     }
 

@@ -2,6 +2,8 @@ package concord.reliability.client;
 
 import concord.reliability.check.Recording;
 import concord.reliability.check.Stream;
+import concord.reliability.check.Tenures.Tenure;
+import concord.reliability.client.HolderClient.Recipe;
 import concord.reliability.world.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ public final class Workload {
 
     private final List<Caller> callers = new ArrayList<>();
     private final List<ExpiryClient> mourners = new ArrayList<>();
+    private final List<HolderClient> holders = new ArrayList<>();
+    private final Recording recording;
     private final List<WatchClient> followers = new ArrayList<>();
     private final List<Thread> asking = new ArrayList<>();
     private final List<Thread> watching = new ArrayList<>();
@@ -38,6 +42,7 @@ public final class Workload {
             Recording recording,
             Tally tally,
             SplittableGenerator random) {
+        this.recording = recording;
         long begin = System.nanoTime();
         int additional = etcd ? ETCD_CLIENTS : 0;
         for (int i = 0; i < FOLLOWERS + additional; i++) {
@@ -73,6 +78,15 @@ public final class Workload {
             mourners.add(
                     new ExpiryClient("m" + mourners.size(), prefix, line, recording, tally, own));
         }
+        for (Recipe recipe : Recipe.values()) {
+            for (int i = 0; i < Math.max(2, machines.size()); i++) {
+                Machine machine = machines.get(i % machines.size());
+                holders.add(
+                        new HolderClient(
+                                recipe, prefix, machine, recording, tally, random.split()));
+            }
+        }
+        holders.forEach(holder -> asking.add(Thread.startVirtualThread(holder)));
         followers.forEach(follower -> watching.add(Thread.startVirtualThread(follower)));
         callers.forEach(caller -> asking.add(Thread.startVirtualThread(caller)));
         mourners.forEach(mourner -> asking.add(Thread.startVirtualThread(mourner)));
@@ -83,10 +97,21 @@ public final class Workload {
         return callers.stream().allMatch(Caller::hasWritten);
     }
 
+    /// Whether every lock and election was granted after this [System#nanoTime].
+    public boolean wereAllGrantedAfter(long time) {
+        return recording.tenures().stream()
+                        .filter(tenure -> tenure.firstAnswer() > time)
+                        .map(Tenure::name)
+                        .distinct()
+                        .count()
+                == Recipe.values().length;
+    }
+
     /// Stops the callers and waits for their current calls.
     public void stopAsking() {
         callers.forEach(Caller::stop);
         mourners.forEach(ExpiryClient::stop);
+        holders.forEach(HolderClient::stop);
         join(asking);
     }
 

@@ -1,5 +1,6 @@
 package concord.reliability.fault;
 
+import concord.reliability.client.Connection;
 import concord.reliability.client.Waiting;
 import concord.reliability.world.Machine;
 import java.time.Duration;
@@ -22,14 +23,16 @@ final class CutRenames {
     Optional<Runnable> play(Machine target, int variant) {
         boolean receives = variant % 2 == 0 && !scene.isAlone();
         int renames = 1 + variant / 2 % MOST_RENAMES;
+        Roster roster = scene.rosterFor(target);
         scene.causeSnapshots(KEY);
         if (receives) {
-            scene.remove(target);
-            target.empty();
-            target.start();
+            roster.remove(target);
+            roster.startEmpty(target);
             target.dieAfterRenames(renames);
             Thread.startVirtualThread(() ->
-                    Waiting.until(() -> scene.tryToAdd(target) || !target.isRunning(), DEATH));
+                    Waiting.until(
+                            () -> Connection.isOk(roster.askToAdd(target)) || !target.isRunning(),
+                            DEATH));
         } else {
             target.dieAfterRenames(renames);
             scene.causeSnapshots(KEY);
@@ -47,7 +50,7 @@ final class CutRenames {
             target.start();
         }
         if (receives) {
-            scene.add(target);
+            roster.add(target);
         }
         if (!died) {
             return Optional.empty();

@@ -22,7 +22,13 @@ public enum FaultKind {
     LIMITS("a member's limits.value-max-bytes differs from the others'"),
     HEAP("a member has a heap of 256 MB, and the store is filled"),
     BUILD("a member is started with the build that --other-image names"),
-    FULL("the disk of a member is small, and fills with old log");
+    FULL("the disk of a member is small, and fills with old log"),
+    WRITE_BACK("a sync fails and leaves its bytes only in the cache; later the power fails"),
+    GROW("a further member is added and removed, amid other faults"),
+    REBUILD("a live or dead member is removed, emptied and added, amid other faults"),
+    REPLACE("a live or dead member is replaced, amid other faults"),
+    REMOVE_LIVE("a live member is to be removed while another is down, which must be refused"),
+    FIRST_MEMBER("once, first: the founder of a cluster is rebuilt, and the catch-up is cut short");
 
     private final String meaning;
 
@@ -39,6 +45,7 @@ public enum FaultKind {
     public boolean needsOthers() {
         return switch (this) {
             case PARTITION, ONEWAY, TRANSFER, SLOW, DEAD_HEIR, MOVE, LIMITS -> true;
+            case GROW, REBUILD, REPLACE, REMOVE_LIVE, FIRST_MEMBER -> true;
             default -> false;
         };
     }

@@ -44,6 +44,12 @@ public final class Injector {
             case LIMITS -> new OtherLimit(scene).play(target, variant);
             case HEAP -> new SmallHeap(scene).play(target);
             case FULL -> new SmallDisk(scene).play(target);
+            case WRITE_BACK -> new FailedWriteBack(scene).play(target);
+            case GROW -> new MemberChanges(scene, target).grow();
+            case REBUILD -> new MemberChanges(scene, target).rebuild(variant);
+            case REPLACE -> new MemberChanges(scene, target).replace(variant);
+            case REMOVE_LIVE -> new MemberChanges(scene, target).removeLive();
+            case FIRST_MEMBER -> Optional.empty(); // it needs a cluster of its own
         };
     }
 

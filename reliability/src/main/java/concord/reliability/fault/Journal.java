@@ -6,6 +6,12 @@ public interface Journal {
     /// Records an event.
     void event(String text);
 
+    /// Counts a fault that took effect.
+    void fault(FaultKind kind);
+
+    /// Counts a change of the members by its outcome, such as "added".
+    void memberChange(String outcome);
+
     /// Records a violation.
     void anomaly(String text);
 }

@@ -1,7 +1,5 @@
 package concord.reliability.fault;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import concord.reliability.client.Connection;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
 import concord.reliability.world.Machine;
@@ -10,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// The context and the checks shared by all faults.
@@ -30,7 +27,6 @@ public record Scene(
         Optional<Path> otherImage) {
 
     private static final Duration OPENING = Duration.ofMinutes(2);
-    private static final Duration CHANGE = Duration.ofMinutes(2);
     private static final Duration FILLING = Duration.ofSeconds(10);
     private static final int FILLED_BYTES = 400_000;
 
@@ -121,56 +117,13 @@ public record Scene(
         }
     }
 
+    /// Returns the means to add, remove or replace this member through another.
+    Roster rosterFor(Machine machine) {
+        return new Roster(this, next(machine));
+    }
+
     /// Removes a member from the cluster, empties its disk, and adds it again.
     void rejoin(Machine machine) {
-        remove(machine);
-        machine.empty();
-        machine.start();
-        add(machine);
-        journal.event(machine.name() + " was removed, emptied and added again");
-    }
-
-    /// Removes a member from the cluster and ends it.
-    void remove(Machine machine) {
-        change(machine, false, () -> probe.remove(next(machine), machine));
-        machine.kill();
-    }
-
-    /// Adds a member that was started with an empty disk.
-    void add(Machine machine) {
-        String address = world.network().raftAddress(machine.number());
-        change(machine, true, () -> probe.add(next(machine), machine, address));
-    }
-
-    /// Makes one attempt to add a member.
-    ///
-    /// @return whether it is now a member
-    boolean tryToAdd(Machine machine) {
-        String address = world.network().raftAddress(machine.number());
-        return Connection.isOk(probe.add(next(machine), machine, address));
-    }
-
-    private void change(Machine machine, boolean isMember, Supplier<JsonNode> call) {
-        String[] last = {""};
-        boolean done =
-                Waiting.until(
-                        () -> {
-                            JsonNode answer = call.get();
-                            last[0] = answer.toString();
-                            return Connection.isOk(answer)
-                                    || probe.members(next(machine))
-                                            .filter(it -> it.contains(machine.name()) == isMember)
-                                            .isPresent();
-                        },
-                        CHANGE);
-        if (!done) {
-            journal.anomaly(
-                    "%s cannot be %s: %s%n%s"
-                            .formatted(
-                                    machine.name(),
-                                    isMember ? "added" : "removed",
-                                    last[0],
-                                    machine.lastLines()));
-        }
+        rosterFor(machine).rebuild(machine);
     }
 }

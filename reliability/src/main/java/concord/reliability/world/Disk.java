@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.stream.IntStream;
 
 /// The memory page shared with `faults.c`. It controls a member's clock and disk, and tracks its
 /// unsynced writes.
@@ -25,7 +26,13 @@ final class Disk {
 
     private static final long TABLE = 4096;
     private static final int FILES = 4096;
-    private static final int FILE_LONGS = 6;
+    private static final int FILE_LONGS = 8;
+    private static final int CACHED_FROM = 6;
+    private static final int CACHED_TO = 7;
+
+    /// The value of `SYNCS_FAIL` that drops the unsynced bytes.
+    private static final int FAIL_AND_DROP = 2;
+
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
 
@@ -64,6 +71,10 @@ final class Disk {
         page.set(INT, SYNCS_FAIL, fail ? 1 : 0);
     }
 
+    void writeBacksFail() {
+        page.set(INT, SYNCS_FAIL, FAIL_AND_DROP);
+    }
+
     void writesFail(boolean fail) {
         page.set(INT, WRITES_FAIL, fail ? 1 : 0);
     }
@@ -97,6 +108,21 @@ final class Disk {
             }
         }
         return new Unsynced(true, 0, 0);
+    }
+
+    /// Returns the range of the file with this inode that a failed sync left only in the cache.
+    Unsynced cachedOnly(long inode) {
+        for (int i = 0; i < FILES; i++) {
+            if (file(i, 0) == inode) {
+                return new Unsynced(true, file(i, CACHED_FROM), file(i, CACHED_TO));
+            }
+        }
+        return new Unsynced(true, 0, 0);
+    }
+
+    /// Whether any file has such a range.
+    boolean hasCachedOnly() {
+        return IntStream.range(0, FILES).anyMatch(i -> file(i, CACHED_TO) > file(i, CACHED_FROM));
     }
 
     /// Clears the tracking, so that the current contents count as durable.

@@ -3,9 +3,10 @@ package concord.reliability.world;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/// Starts a member in its network namespace, with `faults.c` preloaded and the agent on its module
-/// path.
+/// Starts a member in its network namespace, with `faults.c` preloaded, the agent on its module
+/// path, and Concord's `assert`s switched on.
 ///
 /// @param number the member's number
 /// @param network the network
@@ -13,6 +14,8 @@ import java.util.List;
 /// @param library `faults.c`, compiled
 /// @param etcd whether to open the etcd port
 record Launch(int number, Network network, Path agent, Path library, boolean etcd) {
+
+    private static final String MEMBERS = "--cluster-members=";
 
     /// Prepares the process.
     ///
@@ -38,7 +41,11 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
         if (network.members() > 1) {
             command.add("--raft-host=" + network.raftHost(number));
             command.add("--raft-port=" + Network.RAFT_PORT);
-            command.add("--cluster-members=" + network.clusterMembers());
+            if (setup.settings().stream().noneMatch(it -> it.startsWith(MEMBERS))) {
+                // The spare machine lists itself too.
+                int last = Math.max(number, network.members());
+                command.add(MEMBERS + network.clusterMembers(IntStream.rangeClosed(1, last)));
+            }
         }
         if (etcd) {
             command.add("--etcd-host=" + Network.address(number));
@@ -50,7 +57,7 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
         builder.environment()
                 .put(
                         "CONCORD_JAVA_OPTS",
-                        "%s -Xmx%dm -XX:+UseSerialGC --module-path %s"
+                        "%s -ea:concord... -Xmx%dm -XX:+UseSerialGC --module-path %s"
                                 .formatted(
                                         System.getenv().getOrDefault("CONCORD_JAVA_OPTS", ""),
                                         setup.heapMegabytes(),

@@ -2,13 +2,12 @@ package concord.reliability.world;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A machine with a member on it: its process, its disk, its clock.
@@ -23,19 +22,16 @@ public final class Machine {
     static final String PAGE = "faults";
 
     private static final String LOG = "raft";
-    private static final int LAST_LINES = 15;
 
     private final int number;
     private final Path directory;
     private final Launch launch;
     private final Setup usual;
     private final Disk disk;
+    private final Output output;
     private Setup setup;
     private @Nullable Process process;
     private boolean mayEnd;
-
-    /// The length of the output of earlier processes.
-    private long saidBefore;
 
     Machine(int number, Path directory, Launch launch, Setup usual, Disk disk) {
         this.number = number;
@@ -44,6 +40,7 @@ public final class Machine {
         this.usual = usual;
         this.setup = usual;
         this.disk = disk;
+        this.output = new Output(name(), directory.resolve("output"));
     }
 
     /// Its number, from 1.
@@ -85,18 +82,25 @@ public final class Machine {
         }
         mayEnd = false;
         try {
-            saidBefore = Files.exists(output()) ? Files.size(output()) : 0;
             process =
                     launch.prepare(setup, directory, data(), directory.resolve(PAGE))
-                            .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile()))
+                            .redirectOutput(output.forNewProcess())
                             .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Path output() {
-        return directory.resolve("output");
+    /// Ends the process, and restores an empty disk and the default setup.
+    public synchronized void reset() {
+        kill();
+        empty();
+        setup = usual;
+    }
+
+    /// Whether it is set up with another build than the one under test.
+    public synchronized boolean runsOtherBuild() {
+        return !setup.image().equals(usual.image());
     }
 
     /// Whether the process is alive, even if paused.
@@ -155,6 +159,18 @@ public final class Machine {
     public void empty() {
         Tools.empty(data());
         disk.forgetFiles();
+    }
+
+    /// Whether the disk has a segment of the log.
+    public boolean hasLog() {
+        return Tools.contains(data().resolve(LOG), "log_");
+    }
+
+    /// Makes the dead process take all of its log for its own, by resetting the index at which it
+    /// was added.
+    public void forgetCatchUp() {
+        String file = data().resolve("formation").toString();
+        Tools.run("sed", "-i", "-E", "s/(\"joinedAt\": ?)[0-9]+/\\10/", file);
     }
 
     /// Removes only the dead process's log, snapshots and votes.
@@ -229,7 +245,9 @@ public final class Machine {
 
     private void signal(String signal) {
         if (process != null && process.isAlive()) {
-            Tools.run("kill", signal, Long.toString(process.pid()));
+            // A member that was removed may exit at any moment.
+            Tools.run(
+                    "sh", "-c", "kill $0 $1 || ! kill -0 $1", signal, Long.toString(process.pid()));
         }
     }
 
@@ -250,6 +268,17 @@ public final class Machine {
         disk.writesFail(writes);
     }
 
+    /// Makes every sync fail and leave its bytes only in the cache, until [#failingDisk] ends it.
+    public synchronized void failingWriteBack() {
+        mayEnd = true;
+        disk.writeBacksFail();
+    }
+
+    /// Whether there are bytes that no sync will write.
+    public boolean hasFailedWriteBack() {
+        return disk.hasCachedOnly();
+    }
+
     /// Kills the process after this many more snapshot renames; 0 disables it.
     public synchronized void dieAfterRenames(int count) {
         mayEnd |= count > 0;
@@ -268,22 +297,15 @@ public final class Machine {
 
     /// Returns the output of the current process.
     public List<String> said() {
-        try {
-            byte[] all = Files.readAllBytes(output());
-            int from = (int) Math.min(saidBefore, all.length);
-            return new String(all, from, all.length - from, StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        } catch (IOException e) {
-            return List.of(e.toString());
-        }
+        return output.lines();
     }
 
     /// Returns the last lines of the output.
     public String lastLines() {
-        List<String> lines = said();
-        return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
-                .map(line -> "    " + name() + " | " + line)
-                .collect(Collectors.joining("\n"));
+        return output.lastLines();
+    }
+
+    Optional<String> failedAssertion() {
+        return output.failedAssertion();
     }
 }

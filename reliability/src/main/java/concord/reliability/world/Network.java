@@ -26,15 +26,15 @@ public final class Network {
 
     /// Builds the network.
     ///
-    /// @param members how many members there are
+    /// @param members how many members there are, without the spare machine
     public Network(int members) {
-        raftHosts = new int[members];
+        raftHosts = new int[members + 1];
         Arrays.fill(raftHosts, FIRST_RAFT_HOST);
         Tools.run("ip", "link", "set", "lo", "up");
         Tools.run("ip", "link", "add", BRIDGE, "type", "bridge");
         Tools.run("ip", "addr", "add", HARNESS + "/16", "dev", BRIDGE);
         Tools.run("ip", "link", "set", BRIDGE, "up");
-        for (int member = 1; member <= members; member++) {
+        for (int member = 1; member <= raftHosts.length; member++) {
             String namespace = namespace(member);
             String leg = "leg" + member;
             Tools.run("ip", "netns", "add", namespace);
@@ -55,7 +55,7 @@ public final class Network {
 
     /// How many members there are.
     int members() {
-        return raftHosts.length;
+        return raftHosts.length - 1;
     }
 
     /// The address at which this process reaches a member.
@@ -73,10 +73,9 @@ public final class Network {
         return raftHost(member) + ":" + RAFT_PORT;
     }
 
-    /// Returns the current value for `cluster.members`.
-    String clusterMembers() {
-        return IntStream.rangeClosed(1, members())
-                .mapToObj(number -> "n" + number + "@" + raftAddress(number))
+    /// Returns the current value for `cluster.members` with these members.
+    String clusterMembers(IntStream numbers) {
+        return numbers.mapToObj(number -> "n" + number + "@" + raftAddress(number))
                 .collect(Collectors.joining(","));
     }
 

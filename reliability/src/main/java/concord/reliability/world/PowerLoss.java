@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /// Simulates a power loss in a directory. Files that were never synced disappear. Other files keep
 /// only part of their unsynced writes: a prefix, or arbitrary sectors, since disks reorder writes.
+/// Bytes that a failed write-back left in the cache are always lost.
 ///
 /// Lost data becomes zeros, because the log is preallocated with them. A single-sector file is
 /// overwritten atomically and keeps its new content. Renames are not undone.
@@ -32,6 +33,7 @@ final class PowerLoss {
             List<Path> files = found.filter(Files::isRegularFile).sorted().toList();
             for (Path file : files) {
                 long inode = ((Number) Files.getAttribute(file, "unix:ino")).longValue();
+                lost += dropCache(file, disk.cachedOnly(inode));
                 lost += strike(file, disk.unsynced(inode), anySectors, random);
             }
         } catch (IOException e) {
@@ -68,6 +70,17 @@ final class PowerLoss {
             clear(channel, from, to);
         }
         return to - from;
+    }
+
+    private static long dropCache(Path file, Disk.Unsynced cached) throws IOException {
+        long to = Math.min(cached.to(), Files.size(file));
+        if (to <= cached.from() || Files.size(file) <= SECTOR_BYTES) {
+            return 0;
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            clear(channel, cached.from(), to);
+        }
+        return to - cached.from();
     }
 
     private static long loseSectors(Path file, long from, long to, RandomGenerator random)

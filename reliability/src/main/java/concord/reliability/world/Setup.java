@@ -26,9 +26,10 @@ public record Setup(Path image, int heapMegabytes, List<String> settings) {
         return new Setup(image, other, settings);
     }
 
-    /// Returns a copy with an additional option.
+    /// Returns a copy with an option, in place of any of the same name.
     public Setup with(String option) {
         List<String> all = new ArrayList<>(settings);
+        all.removeIf(it -> it.startsWith(option.substring(0, option.indexOf('=') + 1)));
         all.add(option);
         return new Setup(image, heapMegabytes, all);
     }

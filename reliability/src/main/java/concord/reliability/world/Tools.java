@@ -43,6 +43,15 @@ final class Tools {
         }
     }
 
+    /// Whether a directory tree, which may be changing, has a file whose name begins like this.
+    static boolean contains(Path directory, String start) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.anyMatch(file -> file.getFileName().toString().startsWith(start));
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
+    }
+
     /// Runs a command to completion.
     ///
     /// @throws IllegalStateException with the command's output, if it fails

@@ -58,7 +58,7 @@ public final class World implements AutoCloseable {
                 config.faults().toString(),
                 "-ldl");
         World world = new World(new Network(config.members()));
-        for (int number = 1; number <= config.members(); number++) {
+        for (int number = 1; number <= config.members() + 1; number++) {
             world.machines.add(machine(number, config, world.network, library));
         }
         return world;
@@ -80,9 +80,24 @@ public final class World implements AutoCloseable {
         return network;
     }
 
-    /// The machines, in the order of their numbers.
+    /// The machines of the members, in the order of their numbers.
     public List<Machine> machines() {
-        return List.copyOf(machines);
+        return List.copyOf(machines.subList(0, network.members()));
+    }
+
+    /// A further machine, which runs only while a fault makes it a member.
+    public Machine spare() {
+        return machines.getLast();
+    }
+
+    /// Returns the value for `cluster.members` that lists these machines.
+    public String clusterMembers(List<Machine> members) {
+        return network.clusterMembers(members.stream().mapToInt(Machine::number));
+    }
+
+    /// Describes the assertions that have failed since the last call, at most one per machine.
+    public List<String> failedAssertions() {
+        return machines.stream().flatMap(machine -> machine.failedAssertion().stream()).toList();
     }
 
     /// Ends every process.

@@ -46,8 +46,9 @@ final class Agent implements EndpointProvider.Endpoint {
     }
 
     private void serve(Socket socket) {
-        try (socket) {
-            new Conversation(socket, concord, fault).run();
+        try (socket;
+                var conversation = new Conversation(socket, concord, fault)) {
+            conversation.run();
         } catch (IOException e) {
             // the client disconnected
         } finally {

@@ -27,8 +27,8 @@ public final class AgentProvider implements EndpointProvider {
             Setting.text(
                     "agent.broken",
                     "none",
-                    Pattern.compile("none|no-barrier|wall-clock-expiry"),
-                    "none, no-barrier or wall-clock-expiry",
+                    Pattern.compile("none|no-barrier|wall-clock-expiry|blind-reentry"),
+                    "none, no-barrier, wall-clock-expiry or blind-reentry",
                     "The bug that the agent injects.");
 
     /// Called by the service loader.
@@ -45,6 +45,7 @@ public final class AgentProvider implements EndpointProvider {
                 switch (settings.get(BROKEN)) {
                     case "no-barrier" -> Fault.NO_BARRIER;
                     case "wall-clock-expiry" -> Fault.WALL_CLOCK_EXPIRY;
+                    case "blind-reentry" -> Fault.BLIND_REENTRY;
                     default -> Fault.NONE;
                 };
         try {

@@ -45,6 +45,7 @@ final class ClusterCalls {
                 .put("leader", status.leader().orElse(""))
                 .put("term", status.term())
                 .put("applied", status.appliedIndex())
+                .put("asserts", Concord.class.desiredAssertionStatus())
                 .put("ready", status.ready())
                 .put("problem", status.problem().orElse(""))
                 .put("revision", status.revision());

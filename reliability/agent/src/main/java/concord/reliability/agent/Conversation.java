@@ -26,7 +26,7 @@ import java.util.Optional;
 /// `{"op":"put","key":"a","value":"1"}` yields `{"ok":true,…}` or
 /// `{"ok":false,"code":"TIMEOUT","message":"…"}`. After a `watch`, the connection carries only
 /// changes, one line per revision, and heartbeats.
-final class Conversation {
+final class Conversation implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration SIGN_OF_LIFE = Duration.ofMillis(500);
@@ -36,6 +36,7 @@ final class Conversation {
     private final Store store;
     private final Calls calls;
     private final ClusterCalls clusterCalls;
+    private final HolderCalls holderCalls;
 
     Conversation(Socket socket, Concord concord, Fault fault) throws IOException {
         this.in =
@@ -47,6 +48,7 @@ final class Conversation {
         this.store = concord.store();
         this.calls = new Calls(store, fault);
         this.clusterCalls = new ClusterCalls(concord);
+        this.holderCalls = new HolderCalls(store, fault);
     }
 
     void run() throws IOException {
@@ -58,7 +60,9 @@ final class Conversation {
                     watch(request);
                     return;
                 }
-                if (!calls.execute(request, answer) && !clusterCalls.execute(request, answer)) {
+                if (!calls.execute(request, answer)
+                        && !clusterCalls.execute(request, answer)
+                        && !holderCalls.execute(request, answer)) {
                     throw new ConcordException.InvalidRequest("no such op: " + line);
                 }
                 answer.put("ok", true);
@@ -101,5 +105,11 @@ final class Conversation {
             fail(last, e.code(), e);
         }
         say(last);
+    }
+
+    /// Releases the lock that the client holds, if any.
+    @Override
+    public void close() {
+        holderCalls.close();
     }
 }

@@ -7,5 +7,7 @@ enum Fault {
     /// Strong reads skip the read barrier.
     NO_BARRIER,
     /// Expiry uses the wall clock of the serving member.
-    WALL_CLOCK_EXPIRY
+    WALL_CLOCK_EXPIRY,
+    /// Locking a lost lock again succeeds.
+    BLIND_REENTRY
 }

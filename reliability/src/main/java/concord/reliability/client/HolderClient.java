@@ -1,0 +1,135 @@
+package concord.reliability.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.reliability.check.Recording;
+import concord.reliability.check.Tenures.Tenure;
+import concord.reliability.world.Machine;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+
+/// A client that takes a lock or leads, again and again, on one member.
+///
+/// It holds on until a few writes have succeeded, and asks the recipe before each whether it still
+/// holds. A holder that is paused or cut off therefore goes on until the recipe stops it.
+final class HolderClient implements Runnable {
+
+    /// The ways to hold, each with a lock or an election of its own.
+    enum Recipe {
+        LOCK("lock"),
+        /// A lock from `forThreads()`, which is checked by locking it again.
+        REENTRANT("reentrant lock"),
+        ELECTION("leader");
+
+        private final String label;
+
+        Recipe(String label) {
+            this.label = label;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// Shorter than most faults.
+    private static final int TTL_MILLIS = 2_000;
+
+    private static final int WAIT_MILLIS = 3_000;
+
+    /// Longer than a pause, after which the holder must know that it has lost.
+    private static final int PATIENCE_MILLIS = 20_000;
+
+    private static final int WRITE_MILLIS = 300;
+    private static final int MOST_WRITES = 8;
+    private static final long STEP_NANOS = 100_000_000;
+
+    private final Recipe recipe;
+    private final String name;
+    private final Machine machine;
+    private final Recording recording;
+    private final Tally tally;
+    private final RandomGenerator random;
+    private volatile boolean stopped;
+
+    HolderClient(
+            Recipe recipe,
+            String prefix,
+            Machine machine,
+            Recording recording,
+            Tally tally,
+            RandomGenerator random) {
+        this.recipe = recipe;
+        this.name = prefix + recipe;
+        this.machine = machine;
+        this.recording = recording;
+        this.tally = tally;
+        this.random = random;
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    @Override
+    public void run() {
+        while (!stopped) {
+            try (Connection connection = Connection.to(machine, PATIENCE_MILLIS)) {
+                // Release 0.1.0, the other build, is known to let a lost lock be locked again.
+                if (recipe != Recipe.REENTRANT || !machine.runsOtherBuild()) {
+                    takeTurn(connection);
+                }
+            } catch (IOException e) {
+                // the member is down
+            }
+            LockSupport.parkNanos(STEP_NANOS);
+        }
+    }
+
+    private void takeTurn(Connection connection) throws IOException {
+        long lastQuestion = System.nanoTime();
+        JsonNode grant =
+                connection.call(
+                        Connection.request("acquire")
+                                .put("recipe", recipe.toString())
+                                .put("name", name)
+                                .put("ttl", TTL_MILLIS)
+                                .put("wait", WAIT_MILLIS));
+        long firstAnswer = System.nanoTime();
+        if (!grant.has("token")) {
+            String code = grant.path("code").asText();
+            // Release 0.1.0 reports a lease that expires before its key is written.
+            if (!Connection.isOk(grant) && !code.equals("NOT_FOUND")) {
+                tally.refused(recipe.label, code, grant.path("message").asText());
+            }
+            return;
+        }
+        tally.count(recipe.label, "granted");
+        try {
+            for (int left = 1 + random.nextInt(MOST_WRITES); left > 0 && !stopped; ) {
+                left -= Connection.isOk(connection.call(write())) ? 1 : 0;
+                LockSupport.parkNanos(STEP_NANOS);
+                long question = System.nanoTime();
+                if (!connection.call(Connection.request("check")).has("token")) {
+                    tally.count(recipe.label, "lost");
+                    break;
+                }
+                lastQuestion = question;
+            }
+            connection.call(Connection.request("release"));
+        } finally {
+            long token = grant.path("token").asLong();
+            recording.add(new Tenure(name, machine.name(), token, firstAnswer, lastQuestion));
+        }
+    }
+
+    private ObjectNode write() {
+        return Connection.request("put")
+                .put("key", "held/" + recipe)
+                .put("value", machine.name())
+                .put("timeout", WRITE_MILLIS);
+    }
+}
