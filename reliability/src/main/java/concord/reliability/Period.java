@@ -155,7 +155,8 @@ final class Period {
         long healed = System.nanoTime();
         raiseTheDead();
         for (Machine machine : world.machines()) {
-            if (!Waiting.until(() -> probe.isOpen(machine), OPENING)) {
+            Waiting.until(() -> !machine.isRunning() || probe.isOpen(machine), OPENING);
+            if (!probe.isOpen(machine)) {
                 report.anomaly(machine.name() + " does not open\n" + machine.lastLines());
             }
         }

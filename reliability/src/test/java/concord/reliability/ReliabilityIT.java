@@ -76,6 +76,7 @@ class ReliabilityIT {
         assertEquals(0, end.code(), end.said());
         assertTrue(end.said().contains("reread the keys of"), end.said());
         assertTrue(end.said().contains("etcd watch revision"), end.said());
+        assertTrue(end.said().contains("reentrant lock granted"), end.said());
         assertTrue(
                 Pattern.compile("etcd (put|delete|bulk|cas|txn) ok").matcher(end.said()).find(),
                 end.said());
@@ -111,6 +112,18 @@ class ReliabilityIT {
                         || end.said().contains("ANOMALY not linearizable: ");
         assertTrue(isLost, end.said());
         assertFalse(end.said().contains("no member answers"), end.said());
+    }
+
+    @Test
+    @Tag("long")
+    void a_lost_lock_that_can_be_locked_again_is_found() throws Exception {
+        finds("ANOMALY two holders: ", "blind-reentry");
+    }
+
+    @Test
+    @Tag("long")
+    void a_rebuilt_member_that_elects_itself_is_found() throws Exception {
+        finds("ANOMALY two leaders: ", "early-vote");
     }
 
     private End finds(String what, String sabotage) throws Exception {
