@@ -29,7 +29,28 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        now().checkClientTrusted(chain, authType, engine);
+        try {
+            now().checkClientTrusted(chain, authType, engine);
+        } catch (CertificateException e) {
+            // The JDK chooses its alert by the cause, and names no subject.
+            throw new CertificateException(
+                    "the certificate of "
+                            + chain[0].getSubjectX500Principal()
+                            + " is refused: "
+                            + reason(e),
+                    e.getCause());
+        }
+    }
+
+    /// The deepest cause has the details, such as the date on which a certificate expired.
+    private static String reason(CertificateException failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        String reason = String.valueOf(failure.getMessage());
+        String detail = String.valueOf(root.getMessage());
+        return reason.contains(detail) ? reason : reason + ": " + detail;
     }
 
     @Override

@@ -43,6 +43,7 @@ final class SharedPort implements ServerConnectionSelector {
     private final ServerConnectionSelector http1;
     private final ServerConnectionSelector http2;
     private final ConnectionLimiter limiter;
+    private final HandshakeLog handshakes = new HandshakeLog();
 
     /// @param limiter counts the connections
     SharedPort(
@@ -149,6 +150,10 @@ final class SharedPort implements ServerConnectionSelector {
             } catch (InsufficientDataAvailableException e) {
                 throw new CloseConnectionException(
                         "the client disconnected without sending a request", e);
+            } catch (RuntimeException e) {
+                // The first read makes the TLS handshake.
+                handshakes.failed(e, context.remotePeer(), context.localPeer().port());
+                throw e;
             }
         }
 

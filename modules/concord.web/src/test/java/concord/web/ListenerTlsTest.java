@@ -169,6 +169,33 @@ class ListenerTlsTest {
     }
 
     @Test
+    void a_failed_handshake_is_logged_once_with_address_subject_and_reason() throws Exception {
+        try (LogLines log = LogLines.of("concord.web");
+                HttpEndpoint server = asking("required")) {
+            KeyedCertificate stranger = STRANGE.client("app");
+            for (int i = 0; i < 3; i++) {
+                assertThrows(IOException.class, () -> who(server, stranger));
+            }
+            assertThrows(IOException.class, () -> who(server, null));
+            try (Wire plain = new Wire(server.address())) {
+                plain.send("GET / HTTP/1.1\n\n");
+                Await.until("all are logged", () -> log.lines().size() >= 3);
+            }
+            List<String> lines = log.lines();
+            assertEquals(3, lines.size(), lines::toString);
+            assertTrue(
+                    lines.stream()
+                            .allMatch(it ->
+                                    it.matches(
+                                            "WARNING TLS handshake with 127.0.0.1:\\d+ on port \\d+ failed: .+")),
+                    lines::toString);
+            assertTrue(
+                    lines.stream().anyMatch(it -> it.matches(".*CN=.?app.*PKIX.*")),
+                    lines::toString);
+        }
+    }
+
+    @Test
     void clients_may_have_a_certificate_when_it_is_optional() throws Exception {
         try (HttpEndpoint server = asking("optional")) {
             assertEquals("CN=app", who(server, OURS.client("app")));
