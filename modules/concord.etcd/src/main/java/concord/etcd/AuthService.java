@@ -224,18 +224,17 @@ record AuthService(Node node, Accounts accounts, Logins logins) {
 
     private Message user(Client client, NameRequest request) {
         String name = request.getName();
+        Accounts.Table table = accounts.read(Consistency.STRONG);
         StoredAccounts stored =
-                self(client).equals(Optional.of(name))
-                        ? accounts.read(Consistency.STRONG).stored
-                        : asAdmin(client);
+                self(client).equals(Optional.of(name)) ? table.stored : asAdmin(client);
         EtcdError.USER_NOT_FOUND.throwIf(!stored.containsUsers(name));
         return roles(stored.getUsersOrThrow(name).getRolesList());
     }
 
     private Message role(Client client, RoleRequest request) {
         String role = request.getRole();
-        Optional<String> self = self(client);
         Accounts.Table table = accounts.read(Consistency.STRONG);
+        Optional<String> self = self(client);
         boolean isOwn =
                 self.isPresent() && table.storedUser(self.get()).getRolesList().contains(role);
         StoredAccounts stored = isOwn ? table.stored : asAdmin(client);

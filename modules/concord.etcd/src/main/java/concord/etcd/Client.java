@@ -1,10 +1,10 @@
 package concord.etcd;
 
+import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.CountedPage;
 import concord.core.CountedRange;
 import concord.core.Range;
-import concord.core.Settings;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.face.AccessFace;
@@ -19,6 +19,7 @@ import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The caller of one method. It is authenticated when it first needs the store.
@@ -68,11 +69,16 @@ final class Client {
         return access;
     }
 
-    /// Guards the status and the member list, which etcd's own authentication leaves open.
-    void requireTokenIfConfigured() {
-        if (node.concord().settings().get(Settings.AUTH_ENABLED)) {
-            var _ = access();
+    /// Guards the status and the member list.
+    void requireUser() {
+        if (!logins.allowsAnonymous()) {
+            var _ = access().token();
         }
+    }
+
+    /// Catches up with the accounts, before a request that has no read barrier of its own.
+    void awaitAccounts() {
+        logins.awaitAccounts();
     }
 
     /// Makes a request within the call's deadline. Reads are linearizable.
@@ -81,20 +87,32 @@ final class Client {
     }
 
     <R> R ask(Request<R> request, Consistency level) {
-        return ask(access(), request, level);
+        return ask(this::access, request, level);
     }
 
     /// Evaluates a read-only transaction.
     TxnResult inspect(Txn txn, Consistency level) {
-        TxnResult result = ask(new ProtocolRequest.Inspect(txn), level);
-        // While catching up for the read, this member may have applied `auth enable`.
-        var _ = access();
-        return result;
+        return ask(new ProtocolRequest.Inspect(txn), level);
     }
 
-    /// Reads or renews a lease, for which its id is credential enough unless `auth.enabled` is on.
+    /// Reads or renews a lease, for which `etcd.anonymous-calls` makes its id credential enough.
     <R> R askOpenly(LeaseRequest<R> request) {
-        return ask((AccessFace) logins.admitOpenly(call), request, Consistency.STRONG);
+        return logins.allowsAnonymous()
+                ? ask(() -> (AccessFace) logins.admitOpenly(call), request, Consistency.STRONG)
+                : ask(request);
+    }
+
+    private <R> R ask(Supplier<AccessFace> admission, Request<R> request, Consistency level) {
+        AccessFace face = admission.get();
+        try {
+            return ask(face, request, level);
+        } catch (ConcordException.Unauthorized e) {
+            // While catching up for the request, this member has applied `auth enable`.
+            if (face.token().isEmpty()) {
+                return ask(admission.get(), request, level);
+            }
+            throw e;
+        }
     }
 
     private <R> R ask(AccessFace face, Request<R> request, Consistency level) {

@@ -52,10 +52,11 @@ final class ClusterService {
     }
 
     private Message list(Client client) {
-        client.requireTokenIfConfigured();
+        client.requireUser();
         List<Member> members = lastKnown;
         if (members.isEmpty() || node.hasLeader()) {
             var _ = node.revision(Consistency.LEADER); // waits for the newest announcements
+            client.requireUser();
             members = node.concord().cluster().members();
         }
         return response(members);

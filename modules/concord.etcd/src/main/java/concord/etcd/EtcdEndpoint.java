@@ -55,7 +55,7 @@ final class EtcdEndpoint implements Endpoint {
 
     private static List<Rpc> rpcs(Settings settings, Node node, Announcer announcer) {
         Accounts accounts = new Accounts(node);
-        Logins logins = new Logins(node, accounts, settings.get(EtcdSettings.TOKEN_TTL));
+        Logins logins = new Logins(node, accounts, settings);
         Compaction compaction = new Compaction(node);
         RpcTable table =
                 new RpcTable(node, announcer, logins, settings.get(EtcdSettings.REQUEST_MAX_BYTES));

@@ -70,6 +70,18 @@ final class EtcdSettings {
                     Duration.ofDays(365),
                     "How long the token of an etcd user stays valid without being used.");
 
+    static final Setting<Boolean> CERTIFICATE_LOGIN =
+            Setting.flag(
+                    "etcd.certificate-login",
+                    true,
+                    "Whether a verified client certificate logs in as the etcd user of its common name.");
+
+    static final Setting<Boolean> ANONYMOUS_CALLS =
+            Setting.flag(
+                    "etcd.anonymous-calls",
+                    false,
+                    "Whether callers without credentials may renew any lease, and read its TTL, the members and the status, after etcdctl auth enable. Old clients need this.");
+
     static final ListenerTls TLS = new ListenerTls("etcd.tls", "etcd");
 
     static final List<Setting<?>> ALL =
@@ -81,7 +93,9 @@ final class EtcdSettings {
                                     MAX_TXN_OPS,
                                     REQUEST_MAX_BYTES,
                                     PROGRESS_INTERVAL,
-                                    TOKEN_TTL),
+                                    TOKEN_TTL,
+                                    CERTIFICATE_LOGIN,
+                                    ANONYMOUS_CALLS),
                             TLS.settings().stream())
                     .toList();
 

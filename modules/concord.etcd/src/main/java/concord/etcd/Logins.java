@@ -11,10 +11,10 @@ import concord.web.grpc.wire.Call;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
@@ -31,25 +31,40 @@ final class Logins {
     private final Concord concord;
     private final Accounts accounts;
     private final long ttlMillis;
+    private final boolean takesCertificates;
+    private final boolean allowsAnonymous;
+    private final LoginQueue queue = new LoginQueue();
     private final Map<UserToken, Use> used = new ConcurrentHashMap<>();
 
-    Logins(Node node, Accounts accounts, Duration tokenTtl) {
+    Logins(Node node, Accounts accounts, Settings settings) {
         this.concord = node.concord();
         this.accounts = accounts;
-        this.ttlMillis = tokenTtl.toMillis();
+        this.ttlMillis = settings.get(EtcdSettings.TOKEN_TTL).toMillis();
+        this.takesCertificates = settings.get(EtcdSettings.CERTIFICATE_LOGIN);
+        this.allowsAnonymous =
+                settings.get(EtcdSettings.ANONYMOUS_CALLS) && !settings.get(Settings.AUTH_ENABLED);
     }
 
     boolean isRequired(Accounts.Table table) {
         return table.stored.getEnabled() || concord.settings().get(Settings.AUTH_ENABLED);
     }
 
-    /// Admits a call for which etcd's own authentication asks no credentials. Clients rely on that:
-    /// not all of them renew an expired token to keep a lease alive.
+    /// Whether the calls that older versions of etcd leave open need no credentials.
+    boolean allowsAnonymous() {
+        return allowsAnonymous;
+    }
+
+    /// Waits until this member knows every change of the accounts, if they matter.
+    void awaitAccounts() {
+        if (isRequired(accounts.read(Consistency.EVENTUAL))) {
+            var _ = accounts.read(Consistency.STRONG);
+        }
+    }
+
+    /// Admits one of the calls of [#allowsAnonymous].
     Access admitOpenly(Call call) {
-        boolean isOpen =
-                accounts.read(Consistency.EVENTUAL).stored.getEnabled()
-                        && !concord.settings().get(Settings.AUTH_ENABLED);
-        if (isOpen && call.arrival().remote().orElseThrow() instanceof InetSocketAddress remote) {
+        if (accounts.read(Consistency.EVENTUAL).stored.getEnabled()
+                && call.arrival().remote().orElseThrow() instanceof InetSocketAddress remote) {
             User anyone = User.anyoneAt(remote.getHostString());
             return concord.admitAs(() -> anyone, call.arrival());
         }
@@ -67,10 +82,11 @@ final class Logins {
                         .filter(it -> !it.isEmpty());
         if (secret.isPresent()) {
             return UserToken.parse(secret.get())
-                    .map(it -> admit(it, call))
+                    .map(it -> admit(it, call, false))
                     .orElseGet(() -> concord.admit(secret, call.arrival()));
         }
-        Optional<String> name = call.clientSubject().flatMap(Logins::commonName);
+        Optional<String> name =
+                call.clientSubject().filter(_ -> takesCertificates).flatMap(Logins::commonName);
         try {
             return concord.admitAs(
                     () ->
@@ -83,18 +99,28 @@ final class Logins {
     }
 
     /// Expiry is checked once, so a stream outlives its token, but not a change of the password.
-    private Access admit(UserToken token, Call call) {
+    ///
+    /// @param isLogin whether the token was just made from a password
+    private Access admit(UserToken token, Call call, boolean isLogin) {
         long now = now();
         Use last = used.get(token);
         boolean isFresh = now - (last == null ? token.issuedMillis() : last.millis()) <= ttlMillis;
-        return concord.admitAs(
+        if (!isFresh
+                && token.proves(accounts.read(Consistency.EVENTUAL).storedUser(token.user()))) {
+            throw invalid(); // not a failed login: its client has only been idle, or elsewhere
+        }
+        Supplier<Optional<User>> user =
                 () -> {
                     Accounts.Table table = accounts.read(Consistency.EVENTUAL);
                     return table.user(token.user())
-                            .filter(_ -> isFresh && use(token, table.storedUser(token.user())))
-                            .orElseThrow(Logins::invalid);
-                },
-                call.arrival());
+                            .filter(_ -> isFresh && use(token, table.storedUser(token.user())));
+                };
+        try {
+            return concord.admitAs(() -> user.get().orElseThrow(Logins::invalid), call.arrival());
+        } catch (ConcordException.Overloaded e) {
+            // Clients log in again only on this error, and a proof cannot be guessed.
+            throw isLogin || user.get().isPresent() ? e : invalid();
+        }
     }
 
     /// Checks a token's proof, unless that was done before, and extends its life.
@@ -121,8 +147,11 @@ final class Logins {
                 var _ = concord.admit(Optional.of(password), call.arrival());
                 return password;
             }
-            UserToken token = UserToken.issue(name, password, user.getPassword(), this::now);
-            var _ = admit(token, call);
+            UserToken token =
+                    queue.inTurn(
+                            call,
+                            () -> UserToken.issue(name, password, user.getPassword(), this::now));
+            var _ = admit(token, call, true);
             return token.text();
         } catch (ConcordException.Unauthorized e) {
             throw EtcdError.AUTH_FAILED.exception();

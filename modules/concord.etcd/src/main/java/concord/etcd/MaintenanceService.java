@@ -57,7 +57,7 @@ record MaintenanceService(Node node, Compaction compaction) {
     }
 
     private Message status(Client client) {
-        client.requireTokenIfConfigured();
+        client.requireUser();
         Status status = node.concord().status();
         long bytes = Math.max(1, node.concord().heldBytes());
         return StatusResponse.newBuilder()
@@ -82,7 +82,7 @@ record MaintenanceService(Node node, Compaction compaction) {
     }
 
     private Message nothingToDo(Client client) {
-        client.requireTokenIfConfigured();
+        client.requireUser();
         return node.acknowledged();
     }
 

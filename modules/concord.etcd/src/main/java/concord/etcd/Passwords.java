@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.concurrent.Semaphore;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -22,10 +21,6 @@ final class Passwords {
     private static final int ITERATIONS = 100_000;
     private static final int SALT_BYTES = 16;
     private static final int KEY_BYTES = 32;
-    private static final int WAITING_MAX = 128;
-
-    /// Failed logins can occupy one processor at most.
-    private static final Semaphore HASHING = new Semaphore(1, true);
 
     private Passwords() {}
 
@@ -60,16 +55,12 @@ final class Passwords {
                         stored.getSalt().toByteArray(),
                         stored.getIterations(),
                         8 * KEY_BYTES);
-        EtcdError.TOO_MANY_REQUESTS.throwIf(HASHING.getQueueLength() >= WAITING_MAX);
-        HASHING.acquireUninterruptibly();
         try {
             return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(spec)
                     .getEncoded();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
-        } finally {
-            HASHING.release();
         }
     }
 

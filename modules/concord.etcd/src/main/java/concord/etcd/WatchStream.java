@@ -66,7 +66,11 @@ final class WatchStream implements AutoCloseable {
         long progressAt = System.nanoTime() + interval;
         while (!watches.isEmpty() || !requests.isFinished()) {
             client.await(requests, Duration.ofNanos(progressAt - System.nanoTime()));
-            requests.drain().forEach(this::handle);
+            List<WatchRequest> arrived = requests.drain();
+            if (arrived.stream().anyMatch(WatchRequest::hasCreateRequest)) {
+                client.awaitAccounts();
+            }
+            arrived.forEach(this::handle);
             // One batch for each watch, so that a busy one starves neither the others nor requests.
             for (int i = ready.size(); i > 0; i--) {
                 OpenWatch watch = ready.remove();
@@ -220,7 +224,7 @@ final class WatchStream implements AutoCloseable {
     }
 
     private void reportAll() {
-        client.requireTokenIfConfigured();
+        client.requireUser();
         long revision = revision();
         if (watches.values().stream().noneMatch(it -> it.startsAfter(revision))) {
             List.copyOf(watches.values()).forEach(it -> catchUp(it, revision));

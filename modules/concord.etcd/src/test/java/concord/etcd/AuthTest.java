@@ -10,6 +10,8 @@ import concord.core.BackupDownload;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Put;
+import concord.core.Value;
 import concord.core.spi.Arrival;
 import concord.core.spi.TraceContext;
 import concord.etcd.pb.StoredPassword;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class AuthTest {
 
-    @AutoClose private final Served etcd = new Served(Map.of());
+    @AutoClose private Served etcd = new Served(Map.of());
 
     private static final String DENIED = "403 etcdserver: permission denied";
     private static final String INVALID = "401 etcdserver: invalid auth token";
@@ -139,7 +141,49 @@ class AuthTest {
     }
 
     @Test
-    void aLeaseIsRenewedWithoutCredentialsButItsKeysAreHidden() {
+    void leasesMembersAndTheStatusNeedAUser() {
+        etcd.call("lease/grant", "{'ID':1,'TTL':600}");
+        assertEquals(600, etcd.stream("lease/keepalive", "{'ID':1}").next().path("TTL").asInt());
+        etcd.store.put(Put.of("of another user", Value.of(1)).lease(1));
+        assertEquals(DENIED, etcd.error("lease/keepalive", "{'ID':1}"));
+        etcd.token = "";
+        for (String path :
+                List.of(
+                        "lease/keepalive",
+                        "lease/timetolive",
+                        "cluster/member/list",
+                        "maintenance/status",
+                        "maintenance/alarm")) {
+            assertEquals("400 etcdserver: user name is empty", etcd.error(path, "{'ID':1}"), path);
+        }
+    }
+
+    @Test
+    void anOutdatedTokenAlwaysTellsItsClientToLogInAgain() {
+        StoredPassword stored =
+                new Accounts(new Node(etcd.concord))
+                        .read(Consistency.STRONG)
+                        .storedUser("app")
+                        .getPassword();
+        etcd.token = UserToken.issue("app", "pä ss", stored, () -> 1).text();
+        for (int i = 0; i < 30; i++) {
+            assertEquals(INVALID, etcd.error("kv/range", "{'key':<a>}"));
+        }
+        assertEquals(
+                "400 etcdserver: authentication failed, invalid user ID or password",
+                etcd.error("auth/authenticate", "{'name':'app','password':'wrong'}"),
+                "none was a failed login");
+        etcd.token = UserToken.issue("app", "an earlier password", stored, () -> 1).text();
+        for (int i = 0; i < 30; i++) {
+            assertEquals(INVALID, etcd.error("kv/range", "{'key':<a>}"));
+        }
+    }
+
+    @Test
+    void oldClientsCanBeAllowedToRenewALeaseWithoutCredentials() {
+        etcd.close();
+        etcd = new Served(Map.of("etcd.anonymous-calls", "true"));
+        enable();
         etcd.call("lease/grant", "{'ID':1,'TTL':600}");
         etcd.token = "expired";
         assertEquals(600, etcd.stream("lease/keepalive", "{'ID':1}").next().path("TTL").asInt());

@@ -97,6 +97,9 @@ public final class EtcdCommand implements Callable<Integer> {
                                 "These options of etcd have no effect on this member: {0}.",
                                 String.join(", ", flags.ignored()));
             }
+            Translation.quotaWarning(flags, settings.get(Settings.STORE_MAX_BYTES))
+                    .ifPresent(
+                            it -> System.getLogger("concord").log(System.Logger.Level.WARNING, it));
             return foreground.run(settings, Optional.empty());
         }
     }

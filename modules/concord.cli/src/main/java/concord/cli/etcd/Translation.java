@@ -158,6 +158,7 @@ final class Translation {
                 tlsFile("trusted-ca-file", "etcd.tls.client-ca");
                 set("trusted-ca-file", "etcd.tls.client-auth", "required");
             }
+            set("client-cert-auth", "etcd.certificate-login", flags.isOn("client-cert-auth"));
         }
     }
 
@@ -279,6 +280,22 @@ final class Translation {
         if (flags.isOn("debug")) {
             set("debug", "log.level", "debug");
         }
+    }
+
+    /// A warning if the store's limit is not the quota that was asked for.
+    static Optional<String> quotaWarning(Flags flags, long limitBytes) {
+        String flag = "quota-backend-bytes";
+        return flags.value(flag, GoSyntax::number)
+                .filter(quota -> quota > 0 && quota != limitBytes)
+                .map(quota ->
+                        "%s is %s, but the store is limited to %s bytes. %s"
+                                .formatted(
+                                        flags.origin(flag),
+                                        quota,
+                                        limitBytes,
+                                        quota < limitBytes
+                                                ? "That is the smallest limit."
+                                                : "Its data is in memory, by default in half of the heap; increase that, as with CONCORD_JAVA_OPTS=-Xmx16g."));
     }
 
     private Optional<Long> positive(String flag) {

@@ -147,6 +147,25 @@ class TranslationTest {
     }
 
     @Test
+    void a_certificate_is_a_login_only_with_client_cert_auth() {
+        translate("$TLS --trusted-ca-file ca", Map.of())
+                .assertHas("etcd.tls.client-auth=required etcd.certificate-login=false");
+        translate("$TLS --trusted-ca-file ca --client-cert-auth", Map.of())
+                .assertHas("etcd.certificate-login=true");
+    }
+
+    @Test
+    void a_quota_that_does_not_apply_is_reported_with_the_real_limit() {
+        Flags flags = translate("--quota-backend-bytes 8589934592", Map.of()).flags();
+        assertTrue(
+                Translation.quotaWarning(flags, 1 << 28)
+                        .orElseThrow()
+                        .startsWith(
+                                "--quota-backend-bytes is 8589934592, but the store is limited to 268435456 bytes."));
+        assertTrue(Translation.quotaWarning(flags, 8L << 30).isEmpty());
+    }
+
+    @Test
     void flags_override_variables() {
         Translated both =
                 translate(
