@@ -11,11 +11,17 @@ import concord.web.grpc.wire.Call;
 import concord.web.grpc.wire.Refusal;
 import concord.web.grpc.wire.RefusalException;
 import concord.web.http.Answer;
+import concord.web.http.Body;
 import concord.web.http.Exchange;
 import concord.web.http.Handler;
+import concord.web.http.MemoryBudget;
 import concord.web.http.Route;
 import io.grpc.MethodDescriptor.MethodType;
 import io.helidon.http.Status;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -68,11 +74,11 @@ final class Gateway {
                                     ? Optional.of(WAIT_MAX)
                                     : Optional.empty());
             if (type != MethodType.UNARY) {
-                return stream(Responses.start(rpc, call, requests));
+                return stream(call, Responses.start(rpc, call, requests));
             }
             List<Message> response = new ArrayList<>(1);
             rpc.method().run(call, requests, response::add);
-            return json(MessageJson.write(response.getFirst()));
+            return single(response.getFirst());
         } catch (RefusalException | ConcordException e) {
             Refusal refusal = refusal(e);
             return json(type == MethodType.UNARY ? error(refusal) : streamError(refusal))
@@ -80,8 +86,25 @@ final class Gateway {
         }
     }
 
+    private static Answer single(Message message) {
+        Body.Writer writer = out -> MessageJson.write(message, Optional.empty(), out);
+        return message.getSerializedSize() > MemoryBudget.SMALL_BYTES
+                ? Answer.streamedText(TYPE, writer)
+                : Answer.text(TYPE, ByteBuffer.wrap(written(writer)));
+    }
+
+    private static byte[] written(Body.Writer writer) {
+        var bytes = new ByteArrayOutputStream();
+        try {
+            writer.write(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory failed", e);
+        }
+        return bytes.toByteArray();
+    }
+
     /// Waits for the first message, because a failure before it has an HTTP status of its own.
-    private static Answer stream(Responses responses) {
+    private static Answer stream(Call call, Responses responses) {
         Optional<Message> first = responses.next();
         if (first.isEmpty()) {
             return Answer.text(TYPE, ByteBuffer.allocate(0));
@@ -89,13 +112,13 @@ final class Gateway {
         return Answer.live(
                 TYPE,
                 responses,
-                line(first.get()),
+                new String(written(out -> line(first.get(), out)), StandardCharsets.UTF_8),
                 out -> {
                     try {
                         for (Optional<Message> it = responses.next();
                                 it.isPresent();
                                 it = responses.next()) {
-                            out.write(line(it.get()).getBytes(StandardCharsets.UTF_8));
+                            line(it.get(), call.counted(out));
                             out.flush();
                         }
                     } catch (RefusalException | ConcordException e) {
@@ -105,12 +128,16 @@ final class Gateway {
                 });
     }
 
-    private static String line(Message message) {
-        ObjectNode result = MessageJson.write(message);
-        if (message instanceof WatchResponse watch && !watch.getCreated() && !watch.getCanceled()) {
-            result.withArrayProperty("events"); // for clients that expect no progress reports
-        }
-        return "{\"result\":" + result + "}\n";
+    private static void line(Message message, OutputStream out) throws IOException {
+        // Some clients expect no progress reports, and look for events in them.
+        boolean isProgress =
+                message instanceof WatchResponse watch
+                        && !watch.getCreated()
+                        && !watch.getCanceled()
+                        && watch.getEventsCount() == 0;
+        out.write("{\"result\":".getBytes(StandardCharsets.UTF_8));
+        MessageJson.write(message, isProgress ? Optional.of("events") : Optional.empty(), out);
+        out.write("}\n".getBytes(StandardCharsets.UTF_8));
     }
 
     private static Refusal refusal(RuntimeException e) {

@@ -37,7 +37,7 @@ final class Keys {
     }
 
     static ByteString bytes(Value value) {
-        return UnsafeByteOperations.unsafeWrap(value.bytes());
+        return UnsafeByteOperations.unsafeWrap(value.buffer());
     }
 
     /// The keys from `key` up to `end`, or only `key` if `end` is empty.

@@ -5,7 +5,10 @@ import concord.core.Consistency;
 import concord.core.CountedPage;
 import concord.core.Deleted;
 import concord.core.DeletedRange;
+import concord.core.Got;
+import concord.core.Page;
 import concord.core.Result;
+import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Written;
@@ -47,13 +50,17 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
 
     private Message range(Client client, RangeRequest request) {
         RangeQuery query = new RangeQuery(request);
-        CountedPage page = client.read(query.range(compaction), query.level());
-        return query.response(node.header(page.revision()), page, client.call()::hold);
+        CountedPage page =
+                client.call()
+                        .read(
+                                () -> client.read(query.range(compaction), query.level()),
+                                RangeQuery::memoryBytes);
+        return query.response(node.header(page.revision()), page);
     }
 
     private Message put(Client client, PutRequest request) {
         Written written = client.ask(new KeyRequest.Write<>(KvRequests.put(request)));
-        written.previous().ifPresent(it -> client.call().holdAnyway(Txn.resultBytes(it)));
+        written.previous().ifPresent(it -> client.call().holdWritten(Txn.resultBytes(it)));
         return written(written, node.header(written.revision()));
     }
 
@@ -71,7 +78,7 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
 
     private static TxnResult write(Client client, Txn txn) {
         TxnResult result = client.ask(new KeyRequest.Execute(txn));
-        client.call().holdAnyway(result.bytes());
+        client.call().holdWritten(result.bytes());
         return result;
     }
 
@@ -81,10 +88,19 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
         boolean isSerializable =
                 !reads.isEmpty()
                         && reads.stream().allMatch(it -> it.getRequestRange().getSerializable());
-        TxnResult result =
-                client.inspect(txn, isSerializable ? Consistency.EVENTUAL : Consistency.STRONG);
-        client.call().hold(result.bytes());
-        return result;
+        Consistency level = isSerializable ? Consistency.EVENTUAL : Consistency.STRONG;
+        return client.call().read(() -> client.inspect(txn, level), KvService::memoryBytes);
+    }
+
+    private static long memoryBytes(TxnResult read) {
+        long bytes = 0;
+        for (Result result : read.results()) {
+            bytes +=
+                    result instanceof TxnResult nested
+                            ? memoryBytes(nested)
+                            : RangeQuery.memoryBytes((CountedPage) result);
+        }
+        return bytes;
     }
 
     private Message compact(Client client, RevisionRequest request) {
@@ -92,35 +108,45 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
         return node.acknowledged();
     }
 
-    private static TxnResponse response(
-            TxnRequest request, TxnResult result, ResponseHeader header) {
+    private static Message response(TxnRequest request, TxnResult result, ResponseHeader header) {
         var response = TxnResponse.newBuilder().setHeader(header).setSucceeded(result.succeeded());
+        List<Message> responses = new ArrayList<>();
         Iterator<Result> results = result.results().iterator();
         for (RequestOp op :
                 result.succeeded() ? request.getSuccessList() : request.getFailureList()) {
-            response.addResponses(response(op, results.next(), result.revision()));
+            responses.add(response(op, results.next(), result.revision()));
         }
-        return response.build();
+        return Composite.of(response.build(), TxnResponse.RESPONSES_FIELD_NUMBER, responses);
     }
 
     /// The headers within a transaction have only a revision.
-    private static ResponseOp.Builder response(RequestOp request, Result result, long revision) {
+    private static Message response(RequestOp request, Result result, long revision) {
         var header =
                 ResponseHeader.newBuilder()
                         .setRevision(
                                 result instanceof CountedPage page ? page.revision() : revision)
                         .build();
-        var response = ResponseOp.newBuilder();
         return switch (result) {
             case CountedPage page ->
-                    response.setResponseRange(
-                            new RangeQuery(request.getRequestRange())
-                                    .response(header, page, _ -> {}));
-            case Written written -> response.setResponsePut(written(written, header));
+                    op(
+                            ResponseOp.RESPONSE_RANGE_FIELD_NUMBER,
+                            new RangeQuery(request.getRequestRange()).response(header, page));
+            case Written written ->
+                    op(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, written(written, header));
             case TxnResult nested ->
-                    response.setResponseTxn(response(request.getRequestTxn(), nested, header));
-            default -> response.setResponseDeleteRange(deleted(result, header));
+                    op(
+                            ResponseOp.RESPONSE_TXN_FIELD_NUMBER,
+                            response(request.getRequestTxn(), nested, header));
+            case Deleted _, DeletedRange _ ->
+                    op(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleted(result, header));
+            case Got _, Page _, Touched _ ->
+                    throw new IllegalStateException(
+                            "no operation of etcd has a result like " + result);
         };
+    }
+
+    private static Message op(int field, Message response) {
+        return Composite.of(ResponseOp.getDefaultInstance(), field, List.of(response));
     }
 
     private static PutResponse written(Written written, ResponseHeader header) {

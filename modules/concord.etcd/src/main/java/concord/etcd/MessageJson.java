@@ -1,9 +1,9 @@
 package concord.etcd;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,10 +14,13 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import concord.core.ConcordException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Messages as the JSON of etcd's gateway: 64-bit numbers are strings, bytes are Base64, default
@@ -33,22 +36,51 @@ final class MessageJson {
         return NODES.objectNode();
     }
 
-    static ObjectNode write(Message message) {
-        ObjectNode object = object();
-        message.getAllFields().forEach((field, value) -> object.set(field.getName(), write(value)));
-        return object;
+    /// Writes a message, value by value.
+    ///
+    /// @param emptyList the name of an empty repeated field that is written nevertheless
+    static void write(Message message, Optional<String> emptyList, OutputStream out)
+            throws IOException {
+        try (JsonGenerator json = JSON.createGenerator(out)) {
+            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                    .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
+                    .disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
+            json.writeStartObject();
+            writeFields(message, json);
+            if (emptyList.isPresent()) {
+                json.writeArrayFieldStart(emptyList.get());
+                json.writeEndArray();
+            }
+            json.writeEndObject();
+        }
     }
 
-    private static JsonNode write(Object value) {
-        return switch (value) {
-            case Message message -> write(message);
-            case List<?> list ->
-                    NODES.arrayNode().addAll(list.stream().<JsonNode>map(it -> write(it)).toList());
-            case ByteString bytes -> NODES.binaryNode(bytes.toByteArray());
-            case Boolean flag -> NODES.booleanNode(flag);
-            case Integer hash -> NODES.numberNode(Integer.toUnsignedLong(hash));
-            default -> NODES.textNode(value.toString());
-        };
+    private static void writeFields(Message message, JsonGenerator json) throws IOException {
+        for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
+            json.writeFieldName(field.getKey().getName());
+            write(field.getValue(), json);
+        }
+    }
+
+    private static void write(Object value, JsonGenerator json) throws IOException {
+        switch (value) {
+            case Message message -> {
+                json.writeStartObject();
+                writeFields(message, json);
+                json.writeEndObject();
+            }
+            case List<?> list -> {
+                json.writeStartArray();
+                for (Object item : list) {
+                    write(item, json);
+                }
+                json.writeEndArray();
+            }
+            case ByteString bytes -> json.writeBinary(bytes.newInput(), bytes.size());
+            case Boolean flag -> json.writeBoolean(flag);
+            case Integer hash -> json.writeNumber(Integer.toUnsignedLong(hash));
+            default -> json.writeString(value.toString());
+        }
     }
 
     /// Reads a sequence of objects into encoded messages. An empty body is one empty message.

@@ -2,6 +2,7 @@ package concord.etcd;
 
 import concord.core.Change;
 import concord.core.Changes;
+import concord.core.Txn;
 import concord.core.request.SignallingWatcher;
 import concord.etcd.pb.KeyValue;
 import concord.etcd.pb.WatchCreateRequest;
@@ -63,6 +64,18 @@ final class OpenWatch {
     /// Whether a progress report of this revision would move the client's resume point backwards.
     boolean startsAfter(long revision) {
         return request.getStartRevision() > revision + 1;
+    }
+
+    /// The size of the events for some changes, at most.
+    long bytes(Changes changes) {
+        long bytes = 0;
+        for (Change change : changes.changes()) {
+            bytes += change.entry().map(Txn::resultBytes).orElse((long) change.key().length());
+            if (request.getPrevKv()) {
+                bytes += change.previous().map(Txn::resultBytes).orElse(0L);
+            }
+        }
+        return bytes;
     }
 
     /// Converts the changes that pass the watch's filters.

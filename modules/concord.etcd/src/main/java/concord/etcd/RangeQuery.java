@@ -1,20 +1,26 @@
 package concord.etcd;
 
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Message;
 import concord.core.Consistency;
 import concord.core.CountedPage;
 import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Txn;
+import concord.etcd.pb.KeyValue;
 import concord.etcd.pb.RangeRequest;
 import concord.etcd.pb.RangeResponse;
 import concord.etcd.pb.ResponseHeader;
+import concord.web.http.MemoryBudget;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongConsumer;
 
 /// A range request. The store reads by key; other orders and the revision filters are applied here.
 record RangeQuery(RangeRequest request) {
+
+    private static final long ENTRY_BYTES = 128;
 
     Consistency level() {
         return request.getSerializable() ? Consistency.EVENTUAL : Consistency.STRONG;
@@ -58,8 +64,19 @@ record RangeQuery(RangeRequest request) {
                 : Math.clamp(request.getLimit(), 1, Integer.MAX_VALUE);
     }
 
-    /// @param reserve receives the size of the entries before they are copied
-    RangeResponse response(ResponseHeader header, CountedPage page, LongConsumer reserve) {
+    /// The memory that the response to a page needs. It makes one value at a time, and shares the
+    /// others with the store. They count an eighth, because they may be overwritten meanwhile.
+    static long memoryBytes(CountedPage page) {
+        long values = 0;
+        long largest = 0;
+        for (Entry entry : page.entries()) {
+            values += entry.value().length();
+            largest = Math.max(largest, entry.value().length());
+        }
+        return ENTRY_BYTES * page.entries().size() + largest + (values - largest) / 8;
+    }
+
+    Message response(ResponseHeader header, CountedPage page) {
         var response = RangeResponse.newBuilder().setHeader(header).setCount(page.count());
         if (request.getCountOnly()) {
             return response.build();
@@ -75,15 +92,47 @@ record RangeQuery(RangeRequest request) {
             matching = entries.size();
             entries = entries.subList(0, Math.min(entries.size(), limit()));
         }
-        long bytes = 0;
+        return withEntries(response.setMore(matching > entries.size()).build(), entries);
+    }
+
+    private Message withEntries(RangeResponse rest, List<Entry> entries) {
+        List<KeyValue> messages =
+                new AbstractList<>() {
+                    @Override
+                    public KeyValue get(int index) {
+                        Entry entry = entries.get(index);
+                        return request.getKeysOnly()
+                                ? Keys.metadata(entry).build()
+                                : Keys.message(entry);
+                    }
+
+                    @Override
+                    public int size() {
+                        return entries.size();
+                    }
+                };
+        long estimate = 0;
         for (Entry entry : entries) {
-            bytes += Txn.resultBytes(entry);
+            estimate += Txn.resultBytes(entry);
         }
-        reserve.accept(bytes);
-        entries.forEach(it ->
-                response.addKvs(
-                        request.getKeysOnly() ? Keys.metadata(it).build() : Keys.message(it)));
-        return response.setMore(matching > entries.size()).build();
+        if (estimate <= MemoryBudget.SMALL_BYTES) {
+            return rest.toBuilder().addAllKvs(List.copyOf(messages)).build();
+        }
+        long bytes = entries.stream().mapToLong(this::encodedBytes).sum();
+        return new Composite(rest, RangeResponse.KVS_FIELD_NUMBER, messages, bytes);
+    }
+
+    /// Does not touch the value, which may be compressed.
+    private long encodedBytes(Entry entry) {
+        int value = request.getKeysOnly() ? 0 : entry.value().length();
+        int message =
+                Keys.metadata(entry).build().getSerializedSize()
+                        + (value == 0 ? 0 : delimited(KeyValue.VALUE_FIELD_NUMBER, value));
+        return delimited(RangeResponse.KVS_FIELD_NUMBER, message);
+    }
+
+    private static int delimited(int field, int length) {
+        return CodedOutputStream.computeUInt32Size(field, length) + length;
     }
 
     private boolean matches(Entry entry) {

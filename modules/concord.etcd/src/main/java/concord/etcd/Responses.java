@@ -8,13 +8,17 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a streaming method on its own thread, and hands over one response at a time.
+/// Runs a streaming method on its own thread, and hands over one response at a time. The method
+/// waits until each is written, because it accounts for their memory.
 final class Responses implements AutoCloseable {
 
     private final Call call;
     private @Nullable Message pending;
     private @Nullable RuntimeException failure;
     private boolean ended;
+
+    /// The thread that writes the pending response.
+    private @Nullable Thread writer;
 
     private Responses(Call call) {
         this.call = call;
@@ -35,22 +39,29 @@ final class Responses implements AutoCloseable {
     }
 
     private synchronized void offer(Message message) {
-        awaitWhile(() -> pending != null);
         call.check();
         pending = message;
         notifyAll();
+        awaitWhile(() -> pending != null);
+        if (writer != null && Thread.currentThread().isInterrupted()) {
+            writer.interrupt(); // the client is too slow, and others need the memory
+        }
     }
 
-    /// Waits for the next response; empty at the end. Throws the method's failure.
+    /// Waits for the next response, which tells that the last one is written; empty at the end.
+    /// Throws the method's failure.
     synchronized Optional<Message> next() {
+        if (writer != null) {
+            writer = null;
+            pending = null;
+            notifyAll();
+        }
         awaitWhile(() -> pending == null);
         if (pending == null && failure != null) {
             throw failure;
         }
-        Optional<Message> next = Optional.ofNullable(pending);
-        pending = null;
-        notifyAll();
-        return next;
+        writer = Thread.currentThread();
+        return Optional.ofNullable(pending);
     }
 
     private synchronized void awaitWhile(BooleanSupplier condition) {
@@ -74,6 +85,9 @@ final class Responses implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        if (Thread.currentThread().equals(writer)) {
+            writer = null;
+        }
         end(new ConcordException.Unavailable("the server is shutting down; use another member"));
         call.cancel();
     }

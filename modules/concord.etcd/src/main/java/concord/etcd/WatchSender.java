@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import concord.core.Changes;
 import concord.etcd.pb.WatchEvent;
 import concord.etcd.pb.WatchResponse;
+import concord.web.grpc.wire.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -30,13 +31,17 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
     /// Sends one batch of whole revisions.
     ///
     /// @return whether the source may have more
-    boolean sendEvents(OpenWatch watch, Supplier<@Nullable Changes> source) {
+    boolean sendEvents(Call call, OpenWatch watch, Supplier<@Nullable Changes> source) {
         Batch batch = new Batch();
         try {
             boolean hasMore = batch.fill(watch, source);
-            if (!batch.events.isEmpty()) {
-                watch.isIdle = false;
-                send(watch, batch.events);
+            try (var _ = call.events(batch.bytes)) {
+                List<WatchEvent> events = new ArrayList<>();
+                batch.revisions.forEach(it -> watch.addEvents(it, events::add));
+                if (!events.isEmpty()) {
+                    watch.isIdle = false;
+                    send(watch, events);
+                }
             }
             return hasMore;
         } finally {
@@ -65,7 +70,7 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
     }
 
     private final class Batch {
-        private final List<WatchEvent> events = new ArrayList<>();
+        private final List<Changes> revisions = new ArrayList<>();
         private long bytes;
         private boolean isLarge;
 
@@ -75,12 +80,8 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
                 if (changes == null) {
                     return false;
                 }
-                watch.addEvents(
-                        changes,
-                        event -> {
-                            events.add(event);
-                            bytes += event.getSerializedSize();
-                        });
+                revisions.add(changes);
+                bytes += watch.bytes(changes);
             }
             return true;
         }
@@ -91,7 +92,7 @@ record WatchSender(Node node, Semaphore largeBatches, Consumer<Message> answers)
             if (bytes < SMALL_BATCH_BYTES) {
                 return true;
             }
-            boolean isReplay = events.getLast().getKv().getModRevision() < watch.createdAt;
+            boolean isReplay = revisions.getLast().revision() < watch.createdAt;
             isLarge = isLarge || (isReplay && largeBatches.tryAcquire());
             return isReplay && isLarge && bytes < LARGE_BATCH_BYTES;
         }

@@ -196,7 +196,7 @@ final class WatchStream implements AutoCloseable {
     /// @return whether there may be more
     private boolean deliver(OpenWatch watch, Supplier<@Nullable Changes> source) {
         try {
-            return isOpen(watch) && sender.sendEvents(watch, source);
+            return isOpen(watch) && sender.sendEvents(client.call(), watch, source);
         } catch (ConcordException.Compacted e) {
             cancel(watch, compacted(e));
         } catch (ConcordException.Unauthorized | ConcordException.Forbidden e) {

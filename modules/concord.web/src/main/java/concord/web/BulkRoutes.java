@@ -1,16 +1,22 @@
 package concord.web;
 
 import concord.core.Concord;
+import concord.core.CountedPage;
 import concord.core.Delete;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
+import concord.core.Got;
 import concord.core.Key;
 import concord.core.Mutation;
+import concord.core.Page;
 import concord.core.Result;
 import concord.core.Store;
 import concord.core.Touch;
 import concord.core.Touched;
 import concord.core.Txn;
+import concord.core.TxnResult;
+import concord.core.Written;
 import concord.json.EntryJson;
 import concord.json.JsonFields;
 import concord.json.JsonOutput;
@@ -81,12 +87,15 @@ final class BulkRoutes {
         boolean withTtl = body.flag(WITH_TTL);
         List<Key> keys = keys(body);
         Store store = stores.of(exchange);
-        Map<Key, Entry> found = store.getAll(keys);
+        // A large response holds one value in memory at a time.
+        Map<Key, Entry> found =
+                exchange.read(
+                        () -> store.getAll(keys),
+                        it -> it.values().stream().mapToLong(EntryJson::bytes).max().orElse(0));
         Map<String, Key> names = new LinkedHashMap<>();
         keys.forEach(key -> names.put(key.toString(), key));
         long bytes = found.values().stream().mapToLong(Txn::resultBytes).sum();
-        // A large response holds one value in memory at a time.
-        exchange.hold(found.values().stream().mapToLong(EntryJson::bytes).max().orElse(0));
+
         return Answer.ok(
                 bytes,
                 data ->
@@ -144,7 +153,9 @@ final class BulkRoutes {
                 ok(json);
                 json.flag("deleted", deleted.existed());
             }
-            default -> ok(json);
+            case Written _, Touched _ -> ok(json);
+            case Got _, Page _, CountedPage _, DeletedRange _, TxnResult _ ->
+                    throw new IllegalStateException("a bulk write has no result like " + result);
         }
     }
 

@@ -7,6 +7,7 @@ import concord.core.Watcher;
 import concord.json.EntryJson;
 import concord.json.JsonOutput;
 import concord.web.WatchRoutes.EventId;
+import concord.web.http.ResponseShare;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +24,11 @@ final class EventStream {
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
     private final Watcher watcher;
+    private final ResponseShare room;
     private EventId last;
 
-    EventStream(Watcher watcher, EventId last) {
+    EventStream(Watcher watcher, EventId last, ResponseShare room) {
+        this.room = room;
         this.watcher = watcher;
         this.last = last;
     }
@@ -79,7 +82,12 @@ final class EventStream {
                             + "\nevent: "
                             + change.type().name().toLowerCase(Locale.ROOT)
                             + "\ndata: ");
-            JsonOutput.write(out, data -> data(data, changes, change));
+            long bytes =
+                    change.entry().map(EntryJson::bytes).orElse(0L)
+                            + change.previous().map(EntryJson::bytes).orElse(0L);
+            try (var _ = room.events(bytes, () -> {}, () -> {})) {
+                JsonOutput.write(room.counted(out), data -> data(data, changes, change));
+            }
             text(out, "\n\n");
         }
         last = EventId.of(changes.revision());

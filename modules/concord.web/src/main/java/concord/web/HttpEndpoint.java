@@ -46,8 +46,7 @@ public final class HttpEndpoint implements Endpoint {
                     Duration.ofMinutes(5),
                     Duration.ofSeconds(10));
 
-    /// Stream resets allowed per connection in ten seconds. The limit is high because every
-    /// cancelled or timed-out gRPC call is a reset.
+    /// The streams of a connection that Helidon may reset for errors of the client.
     private static final int RESETS_MAX = 2_000;
 
     /// How long `close` waits for running requests before it interrupts them.
@@ -59,7 +58,15 @@ public final class HttpEndpoint implements Endpoint {
     /// @param head how long the headers of a request may take
     /// @param body how long its body may take
     /// @param checkPeriod how often the timeouts are checked
-    record Patience(Duration idle, Duration head, Duration body, Duration checkPeriod) {}
+    /// @param stall how long a transfer may stand still while others need its memory; less than the
+    ///   five seconds that clients commonly wait
+    record Patience(
+            Duration idle, Duration head, Duration body, Duration checkPeriod, Duration stall) {
+
+        Patience(Duration idle, Duration head, Duration body, Duration checkPeriod) {
+            this(idle, head, body, checkPeriod, Duration.ofSeconds(3));
+        }
+    }
 
     private final WebServer server;
     private final Routes routes;
@@ -84,6 +91,11 @@ public final class HttpEndpoint implements Endpoint {
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
     static HttpEndpoint start(Settings settings, Concord concord) {
+        return start(settings, concord, PATIENCE);
+    }
+
+    /// Starts to serve a store with the given timeouts.
+    static HttpEndpoint start(Settings settings, Concord concord, Patience patience) {
         return start(
                 settings,
                 address(settings),
@@ -93,7 +105,7 @@ public final class HttpEndpoint implements Endpoint {
                         GrpcServices.methods(concord),
                         concord.requests(),
                         concord::heldBytes),
-                PATIENCE);
+                patience);
     }
 
     /// Starts to serve another protocol on a port of its own, together with the observers' pages
@@ -180,7 +192,8 @@ public final class HttpEndpoint implements Endpoint {
                 new MemoryBudget(
                         Math.max(
                                 settings.get(HttpEndpointProvider.REQUESTS_MAX_BYTES),
-                                bodyMaxBytes));
+                                bodyMaxBytes),
+                        patience.stall());
         var routes =
                 new Routes(
                         served.routes(), unrouted, observer, room, bodyMaxBytes, patience.body());
@@ -255,6 +268,8 @@ public final class HttpEndpoint implements Endpoint {
         return Http2Config.builder()
                 .maxHeaderListSize(UnroutedFailures.HEADERS_MAX_BYTES)
                 .maxRapidResets(RESETS_MAX)
+                .rapidResetCheckPeriod(
+                        Duration.ZERO) // it would count every cancelled call; see Streams
                 .initialWindowSize(WINDOW_BYTES)
                 .maxFrameSize(FRAME_MAX_BYTES)
                 .validatePath(false) // as above

@@ -57,9 +57,7 @@ public final class HttpEndpointProvider implements EndpointProvider {
                     6,
                     1L << 20,
                     64L << 30,
-                    "The memory limit for all HTTP and gRPC requests on one listener."
-                            + " Further requests are refused as OVERLOADED. One request of the"
-                            + " maximum size always fits.");
+                    "The memory limit for the large requests of one listener, and again for its large responses. Further requests are refused as OVERLOADED, and further responses wait. One of any size always fits.");
 
     /// For the service loader.
     public HttpEndpointProvider() {}

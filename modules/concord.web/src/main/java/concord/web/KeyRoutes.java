@@ -89,7 +89,7 @@ final class KeyRoutes {
         boolean returnsPrevious = put.returnsPrevious();
         Written written = stores.of(exchange).put(put);
         Conditions.check(written.outcome(), key, header);
-        written.previous().ifPresent(it -> exchange.holdAnyway(EntryJson.bytes(it)));
+        written.previous().ifPresent(it -> exchange.holdWritten(EntryJson.bytes(it)));
         return Answer.ok(data -> {
             data.number(REVISION, written.revision());
             if (returnsPrevious) {
@@ -202,7 +202,7 @@ final class KeyRoutes {
         if (!condition.equals(Condition.ALWAYS)) {
             Conditions.check(deleted.outcome(), key, header);
         }
-        deleted.previous().ifPresent(it -> exchange.holdAnyway(EntryJson.bytes(it)));
+        deleted.previous().ifPresent(it -> exchange.holdWritten(EntryJson.bytes(it)));
         return Answer.ok(data -> {
             data.flag("deleted", deleted.existed());
             data.number(REVISION, deleted.revision());

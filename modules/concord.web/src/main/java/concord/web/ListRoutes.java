@@ -59,7 +59,7 @@ final class ListRoutes {
                 () -> {},
                 data -> {
                     EntryJson.keys(data, "folders", listing.folders());
-                    data.objects("entries", listing.entries(), Listed.form(true, store));
+                    data.objects("entries", listing.entries(), Listed.form(exchange, true, store));
                     Listed.writeCursor(data, listing.next());
                 });
     }
@@ -80,6 +80,9 @@ final class ListRoutes {
         boolean keysOnly = query.flag("keys_only");
         range = Ranges.refined(range, query.text("order"), keysOnly, query.text("cursor"));
         return Listed.answer(
-                store, range, limit, Listed.form(keysOnly, query.flag("with_ttl") ? store : null));
+                store,
+                range,
+                limit,
+                Listed.form(exchange, keysOnly, query.flag("with_ttl") ? store : null));
     }
 }

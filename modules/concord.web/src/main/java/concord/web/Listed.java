@@ -8,6 +8,7 @@ import concord.json.EntryJson;
 import concord.json.JsonOutput;
 import concord.json.Ranges;
 import concord.web.http.Answer;
+import concord.web.http.Exchange;
 import concord.web.http.ExpiringStream;
 import concord.web.http.Pages;
 import java.util.Iterator;
@@ -67,11 +68,13 @@ final class Listed implements Iterator<Entry> {
     /// Returns the JSON writer for entries.
     ///
     /// @param now the store whose log time is used to compute TTLs, if they are requested
-    static BiConsumer<JsonOutput, Entry> form(boolean keysOnly, @Nullable Store now) {
+    static BiConsumer<JsonOutput, Entry> form(
+            Exchange exchange, boolean keysOnly, @Nullable Store now) {
         return (json, entry) -> {
             if (keysOnly) {
                 EntryJson.keyOnly(json, entry);
             } else {
+                exchange.hold(EntryJson.bytes(entry));
                 EntryJson.keyed(json, entry);
             }
             if (now != null) {

@@ -42,7 +42,9 @@ final class QueryRoutes {
         Store store = stores.of(exchange);
         int limit = Ranges.limit(query.limit().orElse(Range.PAGE_ENTRIES));
         return Listed.answer(
-                store.stream(query.limit(limit + 1)), limit, Listed.form(query.keysOnly(), null));
+                store.stream(query.limit(limit + 1)),
+                limit,
+                Listed.form(exchange, query.keysOnly(), null));
     }
 
     private Answer count(Exchange exchange) {

@@ -1,6 +1,7 @@
 package concord.web;
 
 import concord.core.Concord;
+import concord.core.Store;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.json.EntryJson;
@@ -25,11 +26,13 @@ final class TxnRoutes {
 
     private Answer txn(Exchange exchange) {
         Txn txn = TxnFields.read(stores.json(exchange, TxnFields.FORM));
-        TxnResult result = stores.of(exchange).txn(txn);
+        Store store = stores.of(exchange);
+        TxnResult result;
         if (txn.onlyReads()) {
-            exchange.hold(result.bytes());
+            result = exchange.read(() -> store.txn(txn), TxnResult::bytes);
         } else {
-            exchange.holdAnyway(result.bytes()); // it is done, and has to be answered
+            result = store.txn(txn);
+            exchange.holdWritten(result.bytes());
         }
         return Answer.ok(
                 result.bytes(), data -> TxnFields.write(data, txn, result, EntryJson::served));

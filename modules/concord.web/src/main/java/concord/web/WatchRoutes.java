@@ -85,7 +85,7 @@ final class WatchRoutes {
             watch = watch.pattern(pattern.get());
         }
         Watcher watcher = store.watch(watch);
-        EventStream events = new EventStream(watcher, after);
+        EventStream events = new EventStream(watcher, after, exchange.budget().events());
         return Answer.live(TYPE, watcher, events.greeting(), events::write);
     }
 

@@ -8,38 +8,39 @@ import concord.core.Value;
 import concord.testkit.Await;
 import concord.web.http.Answer;
 import concord.web.http.Route;
-import java.net.http.HttpResponse;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Unread large responses count against `limits.requests-max-bytes`, which fits one here. They
+/// Unread large responses count against `limits.requests-max-bytes`, which fits two here. They
 /// exceed the socket buffers.
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 40, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AnswerRoomTest {
 
     private static final int LARGE = 15 << 20;
     private static final long ROOM = 24 << 20;
+    private static final String GET =
+            "GET /api/v1/kv/large HTTP/1.1\nHost: test\nAccept: application/octet-stream\n\n";
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Duration SHORT = Duration.ofMillis(50);
     private static final Duration OFTEN = Duration.ofMillis(10);
 
     private TestServer server;
 
-    @BeforeEach
-    void start() {
+    private void start(Duration stall) {
         server =
-                new TestServer(
+                TestServer.withStall(
                         Settings.builder()
                                 .set(HttpEndpointProvider.REQUESTS_MAX_BYTES, ROOM)
-                                .build());
+                                .build(),
+                        stall);
         for (String key : List.of("large", "other")) {
             server.concord().store().put(key, Value.raw(new byte[LARGE]));
         }
@@ -47,20 +48,25 @@ class AnswerRoomTest {
 
     @AfterEach
     void stop() {
-        server.close();
+        if (server != null) {
+            server.close();
+        }
     }
 
-    private void awaitTaken() {
-        Await.until("the room is taken", () -> server.heldBytes() >= LARGE);
+    private void awaitTaken(int answers) {
+        Await.until("the room is taken", () -> server.heldBytes() >= (long) answers * LARGE);
     }
 
-    private HttpResponse<String> get() throws Exception {
-        return server.get("/kv/other");
+    private Wire stalled(String request, int number) throws IOException {
+        Wire wire = server.wire().send(request);
+        awaitTaken(number);
+        return wire;
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "GET /api/v1/kv?prefix=large HTTP/1.1\nHost: test\n\n",
                 "GET /api/v1/kv/large HTTP/1.1\nHost: test\n\n",
                 "GET /api/v1/kv/large?with_ttl=true HTTP/1.1\nHost: test\n\n",
                 "GET /api/v1/kv/large HTTP/1.1\nHost: test\nAccept: application/octet-stream\n\n",
@@ -69,15 +75,59 @@ class AnswerRoomTest {
                 "POST /api/v1/txn HTTP/1.1\nHost: test\nContent-Type: application/json\n"
                         + "Content-Length: 37\n\n{\"success\":[{\"get\":{\"key\":\"large\"}}]}",
             })
-    void is_taken_by_an_answer_until_it_is_sent(String request) throws Exception {
-        try (Wire slow = server.wire()) {
-            slow.send(request);
-            awaitTaken();
-            Expect.refused(429, "OVERLOADED", "limits.requests-max-bytes", get());
-            assertEquals(200, server.get("/kv/large/ttl").statusCode());
+    void is_taken_by_an_answer_until_it_is_sent_and_holds_up_only_large_reads(String request)
+            throws Exception {
+        start(NEVER);
+        try (Wire _ = stalled(GET, 1);
+                Wire _ = stalled(request, 2)) {
             assertEquals(200, server.put("/kv/small", "{\"value\":1}").statusCode());
+            assertEquals(
+                    200,
+                    server.put("/kv/medium", "{\"value\":\"" + "x".repeat(1 << 20) + "\"}")
+                            .statusCode());
+            assertEquals(200, server.get("/kv/small").statusCode());
+            Expect.refused(
+                    429,
+                    "OVERLOADED",
+                    "limits.requests-max-bytes",
+                    server.get("/kv/other?timeout=50ms"));
         }
         Await.until("the room is free", () -> server.heldBytes() == 0);
+    }
+
+    @Test
+    void is_awaited_by_a_large_read() throws Exception {
+        start(NEVER);
+        try (Wire first = stalled(GET, 1);
+                Wire _ = stalled(GET, 2);
+                Wire third = server.wire().send(GET)) {
+            assertEquals(LARGE, first.receive().body().length());
+            assertEquals(LARGE, third.receive().body().length());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {GET, "GET /api/v1/kv?prefix=large HTTP/1.1\nHost: test\n\n"})
+    void is_taken_from_a_client_that_has_stopped_reading(String request) throws Exception {
+        start(SHORT);
+        try (Wire _ = stalled(request, 1);
+                Wire second = server.wire().send(request)) {
+            second.awaitText("HTTP/1.1 200 ");
+            try (Wire third = server.wire().send(GET)) {
+                assertEquals(LARGE, third.receive().body().length());
+            }
+        }
+    }
+
+    @Test
+    void is_shared_by_watchers_that_do_not_read() throws Exception {
+        start(SHORT);
+        String watch = "GET /api/v1/watch?key=large&from_revision=1 HTTP/1.1\nHost: test\n\n";
+        try (Wire first = stalled(watch, 1);
+                Wire second = server.wire().send(watch)) {
+            second.awaitText("data: ");
+            assertTrue(first.receiveAll().length() < LARGE);
+        }
     }
 
     @ParameterizedTest
@@ -87,24 +137,21 @@ class AnswerRoomTest {
                 "PUT /api/v1/kv/large?return_previous=true HTTP/1.1\nHost: test\n"
                         + "Content-Type: application/octet-stream\nContent-Length: 1\n\n1",
             })
-    void is_taken_by_what_a_write_returns_which_is_not_refused(String request) throws Exception {
-        try (Wire second = server.wire()) {
-            try (Wire first = server.wire()) {
-                first.send("GET /api/v1/kv/other HTTP/1.1\nHost: test\n\n");
-                awaitTaken();
-                second.send(request);
-                second.awaitText("HTTP/1.1 200 ");
-            }
-            Expect.refused(429, "OVERLOADED", "limits.requests-max-bytes", get());
+    void is_taken_by_what_a_write_returns(String request) throws Exception {
+        start(NEVER);
+        try (Wire _ = stalled(GET, 1);
+                Wire write = stalled(request, 2)) {
+            write.awaitText("HTTP/1.1 200 ");
         }
         Await.until("the room is free", () -> server.heldBytes() == 0);
     }
 
     @Test
     void an_answer_that_is_read_late_is_whole() throws Exception {
+        start(SHORT);
         try (Wire slow = server.wire()) {
             slow.send("GET /api/v1/kv/large HTTP/1.1\nHost: test\n\n");
-            awaitTaken();
+            awaitTaken(1);
             Wire.Received answer = slow.receive();
             assertEquals(200, answer.status());
             assertTrue(answer.body().endsWith("\"version\":1}}"));

@@ -6,6 +6,7 @@ import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Watcher;
 import concord.web.WatchRoutes.EventId;
+import concord.web.http.MemoryBudget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,11 @@ class EventStreamTest {
 
     private static String written(String after, Long... passed) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        EventStream events = new EventStream(new Quiet(List.of(passed)), EventId.parse(after));
+        EventStream events =
+                new EventStream(
+                        new Quiet(List.of(passed)),
+                        EventId.parse(after),
+                        new MemoryBudget(1, Duration.ZERO).events());
         String greeting = events.greeting();
         events.write(out);
         return greeting + out.toString(StandardCharsets.UTF_8);

@@ -8,6 +8,7 @@ import concord.core.Settings;
 import concord.testkit.Await;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -31,12 +32,17 @@ class RequestRoomTest {
 
     @BeforeEach
     void start() {
+        start(Duration.ofHours(1));
+    }
+
+    private void start(Duration stall) {
         server =
-                new TestServer(
+                TestServer.withStall(
                         Settings.builder()
                                 .set(Settings.VALUE_MAX_BYTES, (long) LARGEST)
                                 .set(HttpEndpointProvider.REQUESTS_MAX_BYTES, (long) LARGEST)
-                                .build());
+                                .build(),
+                        stall);
     }
 
     @AfterEach
@@ -88,6 +94,35 @@ class RequestRoomTest {
             assertEquals(200, wire.receive().status());
         }
         assertEquals(200, put("now", LARGEST).statusCode());
+    }
+
+    private Wire stall(int bytes) throws Exception {
+        long before = server.heldBytes();
+        Wire wire = server.wire();
+        wire.send("PUT /api/v1/kv/held HTTP/1.1\nHost: test\nContent-Type: " + RAW)
+                .send("\nContent-Length: " + bytes + "\n\n")
+                .send(new byte[bytes - 1]);
+        Await.until("it is held", () -> server.heldBytes() == before + bytes);
+        return wire;
+    }
+
+    @Test
+    void small_requests_pass_while_large_ones_take_all_the_room() throws Exception {
+        try (Wire _ = stall(LARGEST / 2);
+                Wire _ = stall(LARGEST / 2 + HttpEndpoint.ENVELOPE_BYTES)) {
+            assertEquals(200, put("tiny", 10).statusCode());
+            assertEquals(200, put("small", 60_000).statusCode());
+        }
+    }
+
+    @Test
+    void an_upload_that_has_stopped_gives_way() throws Exception {
+        server.close();
+        start(Duration.ofMillis(50));
+        try (Wire stopped = stall(LARGE)) {
+            Await.until("another is taken", () -> isTaken(LARGE));
+            assertTrue(stopped.atEnd());
+        }
     }
 
     @Test

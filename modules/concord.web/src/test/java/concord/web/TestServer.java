@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import javax.net.ssl.SSLContext;
@@ -52,11 +53,30 @@ final class TestServer implements AutoCloseable {
     }
 
     private TestServer(Concord concord, boolean ownsConcord, HttpClient client) {
+        this(concord, ownsConcord, client, HttpEndpoint.PATIENCE);
+    }
+
+    private TestServer(
+            Concord concord,
+            boolean ownsConcord,
+            HttpClient client,
+            HttpEndpoint.Patience patience) {
         this.client = client;
         this.concord = concord;
         this.ownsConcord = ownsConcord;
         Settings anyPort = concord.settings().toBuilder().set(HttpEndpointProvider.PORT, 0).build();
-        endpoint = new HttpEndpointProvider().start(anyPort, concord);
+        endpoint = HttpEndpoint.start(anyPort, concord, patience);
+    }
+
+    /// A server that gives a transfer this long before its memory may go to others.
+    static TestServer withStall(Settings settings, Duration stall) {
+        var usual = HttpEndpoint.PATIENCE;
+        return new TestServer(
+                Concord.inMemory(settings),
+                true,
+                HttpClient.newHttpClient(),
+                new HttpEndpoint.Patience(
+                        usual.idle(), usual.head(), usual.body(), usual.checkPeriod(), stall));
     }
 
     /// A server over a member that is not its own to close.

@@ -1,7 +1,9 @@
 package concord.web.grpc;
 
 import concord.core.Entry;
+import concord.core.Txn;
 import concord.proto.Entries;
+import concord.web.grpc.wire.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,13 +14,15 @@ final class EntryBatcher {
 
     private static final int ENOUGH_BYTES = 64 << 10;
 
+    private final Call call;
     private final boolean keysOnly;
     private final Consumer<List<concord.proto.v1.Entry>> full;
     private List<concord.proto.v1.Entry> gathered = new ArrayList<>();
     private int bytes;
 
     /// @param full receives each full batch
-    EntryBatcher(boolean keysOnly, Consumer<List<concord.proto.v1.Entry>> full) {
+    EntryBatcher(Call call, boolean keysOnly, Consumer<List<concord.proto.v1.Entry>> full) {
+        this.call = call;
         this.keysOnly = keysOnly;
         this.full = full;
     }
@@ -26,6 +30,7 @@ final class EntryBatcher {
     /// Adds an entry. A full batch is sent first, so the last message always has something left to
     /// carry.
     void add(Entry entry) {
+        call.hold(keysOnly ? 0 : Txn.resultBytes(entry));
         var message = Entries.message(entry, keysOnly);
         int size = message.getSerializedSize();
         if (bytes > 0 && bytes + size > ENOUGH_BYTES) {

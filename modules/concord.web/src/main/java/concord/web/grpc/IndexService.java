@@ -83,6 +83,7 @@ final class IndexService {
         Store waited = request.hasRevision() ? store : store.reading(Consistency.EVENTUAL);
         EntryBatcher parts =
                 new EntryBatcher(
+                        call,
                         false,
                         entries ->
                                 answers.accept(

@@ -77,8 +77,12 @@ final class KvService {
         Key key = Entries.key(request.getKey());
         Store store = members.store(call, request.getConsistency());
         Optional<Entry> entry =
-                request.hasRevision() ? store.get(key, request.getRevision()) : store.get(key);
-        entry.ifPresent(it -> call.hold(Txn.resultBytes(it)));
+                call.read(
+                        () ->
+                                request.hasRevision()
+                                        ? store.get(key, request.getRevision())
+                                        : store.get(key),
+                        it -> it.map(Txn::resultBytes).orElse(0L));
         return GetResponse.newBuilder()
                 .setEntry(
                         entry.map(Entries::message)
@@ -112,7 +116,7 @@ final class KvService {
     }
 
     private static concord.proto.v1.Entry previous(Call call, Entry entry) {
-        call.holdAnyway(Txn.resultBytes(entry)); // it is done, and has to be answered
+        call.holdWritten(Txn.resultBytes(entry));
         return Entries.message(entry);
     }
 
@@ -151,8 +155,11 @@ final class KvService {
     private BatchGetResponse batchGet(Call call, BatchGetRequest request) {
         List<Key> keys = request.getKeysList().stream().map(Entries::key).toList();
         var response = BatchGetResponse.newBuilder();
-        var found = members.store(call, request.getConsistency()).getAll(keys).values();
-        call.hold(found.stream().mapToLong(Txn::resultBytes).sum());
+        Store store = members.store(call, request.getConsistency());
+        var found =
+                call.read(
+                        () -> store.getAll(keys).values(),
+                        it -> it.stream().mapToLong(Txn::resultBytes).sum());
         found.forEach(entry -> response.addEntries(Entries.message(entry)));
         return response.build();
     }
@@ -177,11 +184,13 @@ final class KvService {
 
     private TxnResponse txn(Call call, TxnRequest request) {
         Txn txn = Transactions.txn(request);
-        TxnResult result = members.store(call).txn(txn);
+        Store store = members.store(call);
+        TxnResult result;
         if (txn.onlyReads()) {
-            call.hold(result.bytes());
+            result = call.read(() -> store.txn(txn), TxnResult::bytes);
         } else {
-            call.holdAnyway(result.bytes()); // it is done, and has to be answered
+            result = store.txn(txn);
+            call.holdWritten(result.bytes());
         }
         return Transactions.message(txn, result);
     }
@@ -192,6 +201,7 @@ final class KvService {
         Pages pages = new Pages(store, range);
         EntryBatcher parts =
                 new EntryBatcher(
+                        call,
                         range.keysOnly(),
                         entries ->
                                 answers.accept(

@@ -54,6 +54,7 @@ final class QueryService {
         long revision = page.revision();
         EntryBatcher parts =
                 new EntryBatcher(
+                        call,
                         query.keysOnly(),
                         entries ->
                                 answers.accept(

@@ -5,6 +5,7 @@ import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Range;
 import concord.core.Store;
+import concord.core.Txn;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.proto.Ranges;
@@ -83,7 +84,9 @@ final class WatchService {
                 if (next.isPresent()) {
                     Changes changes = next.get();
                     int known = changes.revision() == from ? request.getFromPosition() : 0;
-                    send(changes, known, request.getOmitPrevious(), answers);
+                    try (var _ = call.events(largest(changes))) {
+                        send(changes, known, request.getOmitPrevious(), answers);
+                    }
                     told = changes.revision();
                 } else if (watcher.passed() > told) {
                     told = watcher.passed();
@@ -91,6 +94,19 @@ final class WatchService {
                 }
             }
         }
+    }
+
+    /// The size of the largest change, which is sent in a message of its own.
+    private static long largest(Changes changes) {
+        long largest = 0;
+        for (Change it : changes.changes()) {
+            largest =
+                    Math.max(
+                            largest,
+                            it.entry().map(Txn::resultBytes).orElse(0L)
+                                    + it.previous().map(Txn::resultBytes).orElse(0L));
+        }
+        return largest;
     }
 
     /// Returns a progress message: all events up to the revision have been delivered.

@@ -100,6 +100,16 @@ public record Answer(Status status, List<Header> headers, Body body) {
                 new Body.Streamed(source, writer, false));
     }
 
+    /// Returns a streamed text response, which may be compressed.
+    ///
+    /// @param type the media type
+    public static Answer streamedText(String type, Body.Writer writer) {
+        return new Answer(
+                Status.OK_200,
+                List.of(HeaderValues.create(HeaderNames.CONTENT_TYPE, type)),
+                new Body.Streamed(() -> {}, writer, true));
+    }
+
     /// Returns an open-ended event stream.
     ///
     /// @param type the media type

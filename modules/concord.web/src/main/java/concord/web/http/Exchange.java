@@ -2,6 +2,7 @@ package concord.web.http;
 
 import concord.core.ConcordException;
 import concord.core.Key;
+import concord.core.Settings;
 import concord.core.auth.Access;
 import io.helidon.common.buffers.DataReader;
 import io.helidon.http.BadRequestException;
@@ -21,12 +22,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// A request, as passed to a route handler.
 public final class Exchange {
-
-    /// Responses up to this size are exempt from the memory budget.
-    private static final int SMALL_BYTES = 64 << 10;
 
     /// The initial body buffer size, unless `Content-Length` is smaller.
     private static final int FIRST_BYTES = 1 << 10;
@@ -35,8 +35,9 @@ public final class Exchange {
     private final String parameter;
     private final QueryParameters query;
     private final Optional<Access> access;
-    private final MemoryBudget.Share room;
-    private final MemoryBudget.Share held;
+    private final MemoryBudget budget;
+    private final RequestShare room;
+    private final ResponseShare held;
     private final Duration bodyTimeout;
 
     /// @param room accounts for the request body; closed when the body is released
@@ -47,13 +48,15 @@ public final class Exchange {
             String parameter,
             QueryParameters query,
             Optional<Access> access,
-            MemoryBudget.Share room,
-            MemoryBudget.Share held,
+            MemoryBudget budget,
+            RequestShare room,
+            ResponseShare held,
             Duration bodyTimeout) {
         this.request = request;
         this.parameter = parameter;
         this.query = query;
         this.access = access;
+        this.budget = budget;
         this.room = room;
         this.held = held;
         this.bodyTimeout = bodyTimeout;
@@ -82,8 +85,13 @@ public final class Exchange {
     }
 
     /// Returns the memory reservation of the response.
-    public MemoryBudget.Share responseRoom() {
+    public ResponseShare responseRoom() {
         return held;
+    }
+
+    /// Returns the listener's memory budget.
+    public MemoryBudget budget() {
+        return budget;
     }
 
     /// Returns the query parameters.
@@ -157,7 +165,8 @@ public final class Exchange {
         if (announced > limitBytes) {
             throw Failure.bodyTooLarge(limitBytes).exception();
         }
-        try (var _ = RequestTimeouts.body(bodyTimeout)) {
+        try (var _ = RequestTimeouts.body(bodyTimeout);
+                var _ = room.transfer(() -> {})) {
             byte[] body = read(request.content().inputStream(), (int) announced, limitBytes);
             if (body.length < announced) {
                 throw new CloseConnectionException("the body is shorter than its Content-Length");
@@ -170,23 +179,34 @@ public final class Exchange {
         }
     }
 
-    /// Reserves memory for a large response until it is sent. Releases the request body, which has
-    /// been read by then.
+    /// Makes a read, and reserves memory for its result until it is sent.
     ///
-    /// @throws ConcordException.Overloaded if the memory budget is exhausted
-    public void hold(long bytes) {
-        if (bytes > SMALL_BYTES) {
-            room.giveBack();
-            held.take(bytes);
-        }
+    /// @see ResponseShare#read
+    public <T> T read(Supplier<T> read, ToLongFunction<T> size) {
+        return held.read(read, size, this::patience);
     }
 
-    /// Reserves memory for a response that it is too late to reject. This may exceed the budget and
-    /// hold off later requests.
-    public void holdAnyway(long bytes) {
-        if (bytes > SMALL_BYTES) {
-            held.takeAnyway(bytes);
-        }
+    /// Reserves memory for a response, or for the next part of it, until all is sent.
+    ///
+    /// @see ResponseShare#hold
+    public void hold(long bytes) {
+        held.hold(bytes, this::patience);
+    }
+
+    /// Reserves memory for the result of a write until it is sent.
+    ///
+    /// @see ResponseShare#holdWritten
+    public void holdWritten(long bytes) {
+        room.giveBack();
+        held.holdWritten(bytes, this::patience);
+    }
+
+    private ResponseShare.Patience patience() {
+        return new ResponseShare.Patience(
+                query.text("timeout")
+                        .map(Settings.OPERATION_TIMEOUT::parse)
+                        .orElse(ResponseShare.PATIENCE),
+                () -> {});
     }
 
     /// Returns the body as an unbuffered stream of any length. The timeout applies to each read.
@@ -240,8 +260,12 @@ public final class Exchange {
             int length = (int) Math.min(end, Math.max(FIRST_BYTES, 2L * body.length));
             room.take(length - body.length);
             body = Arrays.copyOf(body, length);
-            body[filled] = (byte) next;
-            filled += 1 + in.readNBytes(body, filled + 1, length - filled - 1);
+            body[filled++] = (byte) next;
+            for (int count = 0; count >= 0 && filled < length; ) {
+                count = in.read(body, filled, length - filled);
+                filled += Math.max(0, count);
+                room.moved(count);
+            }
         }
         return filled == body.length ? body : Arrays.copyOf(body, filled);
     }

@@ -8,12 +8,10 @@ import java.util.concurrent.TimeUnit;
 /// Times a body transfer on an HTTP/2 stream. The connection is shared, so a timeout interrupts the
 /// transferring thread instead of closing it. Helidon mistakes the interrupt for the end of the
 /// request body, so [#close] reports the timeout.
-final class Http2Transfer implements RequestTimeouts.TimedTransfer {
+final class Http2Transfer implements Transfer {
 
-    private final Thread worker = Thread.currentThread();
+    private final Interruption interruption = new Interruption();
     private final CompletableFuture<Boolean> late = new CompletableFuture<>();
-    private boolean closed;
-    private boolean interrupted;
 
     /// @param timeout how long the body may take
     Http2Transfer(Duration timeout) {
@@ -21,29 +19,17 @@ final class Http2Transfer implements RequestTimeouts.TimedTransfer {
                 late.completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS)
                         .thenAccept(isLate -> {
                             if (isLate) {
-                                interrupt();
+                                interruption.interrupt();
                             }
                         });
-    }
-
-    private synchronized void interrupt() {
-        if (!closed) {
-            interrupted = true;
-            worker.interrupt();
-        }
     }
 
     /// @throws CloseConnectionException if the transfer timed out, which ends the stream
     @Override
     public void close() {
-        synchronized (this) {
-            closed = true;
-            if (!interrupted) {
-                late.complete(false);
-                return;
-            }
+        late.complete(false);
+        if (interruption.end()) {
+            throw new CloseConnectionException("the body transfer timed out");
         }
-        var _ = Thread.interrupted(); // clear the timeout's interrupt
-        throw new CloseConnectionException("the body transfer timed out");
     }
 }

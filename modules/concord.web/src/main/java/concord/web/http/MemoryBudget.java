@@ -1,92 +1,57 @@
 package concord.web.http;
 
-import concord.core.ConcordException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
+import java.util.stream.Stream;
 
-/// Limits the total memory of requests and large responses across all connections and protocols.
-/// Per-request limits alone would multiply with the number of streams.
+/// Limits the memory of a listener's requests and large responses, across all connections and
+/// protocols. Per-request limits alone would multiply with the number of streams.
 ///
-/// The budget counts bytes received, not lengths announced. A request larger than the whole budget
-/// is admitted if it is the only one.
+/// Four kinds of traffic have a pool each, so that none can hold up another: small requests, large
+/// requests, large responses, and the large events of watches.
 public final class MemoryBudget {
 
-    private final long maxBytes;
-    private final AtomicLong heldBytes = new AtomicLong();
+    /// The size up to which a request or a response is small.
+    public static final int SMALL_BYTES = 64 << 10;
 
-    /// @param maxBytes the size of the budget
-    public MemoryBudget(long maxBytes) {
-        this.maxBytes = maxBytes;
+    private final MemoryPool small;
+    private final MemoryPool uploads;
+    private final MemoryPool responses;
+    private final MemoryPool events;
+    private final Duration stall;
+
+    /// @param maxBytes the limit of large requests, and of large responses; small requests and
+    ///   events have half as much
+    /// @param stall how long a transfer may stand still before its memory can go to others
+    public MemoryBudget(long maxBytes, Duration stall) {
+        this.small = MemoryPool.strict(maxBytes / 2);
+        this.uploads = MemoryPool.strict(maxBytes);
+        this.responses = MemoryPool.besideLargest(maxBytes);
+        this.events = MemoryPool.besideLargest(maxBytes / 2);
+        this.stall = stall;
     }
 
-    /// Returns an empty share for one request.
-    public Share share() {
-        return new Share();
+    /// Returns an empty share for the bytes of a request.
+    public RequestShare request() {
+        return new RequestShare(small, uploads, stall);
+    }
+
+    /// Returns an empty share for small requests that wait in line, however many.
+    public RequestShare queue() {
+        return new RequestShare(small, small, stall);
+    }
+
+    /// Returns an empty share for a response.
+    public ResponseShare response() {
+        return new ResponseShare(responses, stall);
+    }
+
+    /// Returns an empty share for the events of a watch.
+    public ResponseShare events() {
+        return new ResponseShare(events, stall);
     }
 
     /// Returns the number of bytes currently reserved.
     public long heldBytes() {
-        return heldBytes.get();
-    }
-
-    private void take(long bytes, long own) {
-        long others = heldBytes.getAndAdd(bytes) - own;
-        if (others > 0 && others + own + bytes > maxBytes) {
-            heldBytes.addAndGet(-bytes);
-            throw new ConcordException.Overloaded(
-                    "requests in flight have reached the limit of "
-                            + maxBytes
-                            + " bytes (limits.requests-max-bytes). Nothing was written: try again"
-                            + " later");
-        }
-    }
-
-    /// The reservation of one request. One thread grows it; any thread may close it.
-    public final class Share implements AutoCloseable {
-
-        private long bytes;
-        private boolean closed;
-
-        private Share() {}
-
-        /// Reserves more bytes, unless the share is closed.
-        ///
-        /// @throws ConcordException.Overloaded if the budget is exhausted; the share is then
-        ///   unchanged
-        public synchronized void take(long more) {
-            if (!closed) {
-                MemoryBudget.this.take(more, bytes);
-                bytes += more;
-            }
-        }
-
-        /// Reserves more bytes even if that exceeds the budget, unless the share is closed.
-        public synchronized void takeAnyway(long more) {
-            if (!closed) {
-                heldBytes.addAndGet(more);
-                bytes += more;
-            }
-        }
-
-        /// Returns another, empty share of the same budget.
-        public Share sibling() {
-            return new Share();
-        }
-
-        synchronized boolean isEmpty() {
-            return bytes == 0;
-        }
-
-        /// Releases all bytes. The share remains usable.
-        public synchronized void giveBack() {
-            heldBytes.addAndGet(-bytes);
-            bytes = 0;
-        }
-
-        /// Releases all bytes and closes the share.
-        @Override
-        public synchronized void close() {
-            closed = true;
-            giveBack();
-        }
+        return Stream.of(small, uploads, responses, events).mapToLong(MemoryPool::heldBytes).sum();
     }
 }

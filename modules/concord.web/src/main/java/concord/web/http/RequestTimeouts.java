@@ -59,20 +59,13 @@ final class RequestTimeouts {
     /// Times the transfer of a body until the result is closed.
     ///
     /// @param timeout the limit on an HTTP/2 stream, which shares its connection
-    static TimedTransfer body(Duration timeout) {
+    static Transfer body(Duration timeout) {
         if (!CURRENT.isBound()) {
             return new Http2Transfer(timeout);
         }
         RequestTimeouts timeouts = CURRENT.get();
         timeouts.bodyDeadlineNanos = in(timeouts.bodyTimeout);
         return () -> timeouts.bodyDeadlineNanos = NOTHING;
-    }
-
-    /// A body transfer in progress.
-    @FunctionalInterface
-    interface TimedTransfer extends AutoCloseable {
-        @Override
-        void close();
     }
 
     /// Whether the current request or response is overdue.

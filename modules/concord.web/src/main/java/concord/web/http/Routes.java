@@ -166,7 +166,7 @@ public final class Routes {
         RouteMatch matched = matchRoute(request);
         TraceContext trace = observed.begin(request, matched.route());
         CurrentRequest current = new CurrentRequest(RequestId.of(request.headers()), trace);
-        try (MemoryBudget.Share held = room.share()) {
+        try (ResponseShare held = room.response()) {
             var _ = current.during(() -> answer(request, response, observed, matched, held));
         }
     }
@@ -179,7 +179,7 @@ public final class Routes {
             ServerResponse response,
             ObservedRequest observed,
             RouteMatch matched,
-            MemoryBudget.Share held) {
+            ResponseShare held) {
         String id = CurrentRequest.get().id();
         Answer answer = live.noted(answer(request, observed, matched, held));
         observed.status = answer.status();
@@ -199,8 +199,12 @@ public final class Routes {
                 || (unread && isEndless(request))) {
             answer = answer.asLast();
         }
-        try (var _ = onItsWay(held)) {
-            new Sending(request, response).send(answer);
+        try (var _ = onItsWay(held);
+                var _ =
+                        held.isEmpty() && !(answer.body() instanceof Body.Streamed)
+                                ? Transfer.UNWATCHED
+                                : held.transfer(() -> {})) {
+            new Sending(request, response, held).send(answer);
         } catch (BrokenOffException e) {
             logBroken(request.prologue().method().text(), e);
             throw e;
@@ -214,9 +218,9 @@ public final class Routes {
     }
 
     /// Applies the body timeout to a response that holds budgeted memory, so that a stalled client
-    /// cannot keep that memory from others.
-    private RequestTimeouts.TimedTransfer onItsWay(MemoryBudget.Share held) {
-        return held.isEmpty() ? () -> {} : RequestTimeouts.body(bodyTimeout);
+    /// cannot keep that memory for ever.
+    private Transfer onItsWay(ResponseShare held) {
+        return held.isEmpty() ? Transfer.UNWATCHED : RequestTimeouts.body(bodyTimeout);
     }
 
     /// HTTP/2 closes connections with GOAWAY and forbids connection-specific headers (RFC 9113,
@@ -240,7 +244,7 @@ public final class Routes {
             ServerRequest request,
             ObservedRequest observed,
             RouteMatch matched,
-            MemoryBudget.Share held) {
+            ResponseShare held) {
         try {
             return matched.work().apply(held);
         } catch (FailureException e) {
@@ -269,7 +273,7 @@ public final class Routes {
     ///
     /// @param route the route name for observers; empty if none matched
     /// @param work produces the response and may reserve memory for it
-    private record RouteMatch(String route, Function<MemoryBudget.Share, Answer> work) {}
+    private record RouteMatch(String route, Function<ResponseShare, Answer> work) {}
 
     private static RouteMatch refusal(String route, RuntimeException why) {
         return new RouteMatch(
@@ -329,16 +333,22 @@ public final class Routes {
         return routes.stream().anyMatch(it -> it.path().equals(path) && it.answers(method));
     }
 
-    private Answer run(
-            Route route, String parameter, ServerRequest request, MemoryBudget.Share held) {
+    private Answer run(Route route, String parameter, ServerRequest request, ResponseShare held) {
         TraceContext trace = CurrentRequest.get().trace();
         Optional<Access> access = route.door().map(door -> door.admit(request, trace));
         var query = QueryParameters.parse(request.query().rawValue(), route.parameters());
-        try (MemoryBudget.Share body = room.share()) {
+        try (RequestShare body = room.request()) {
             return route.handler()
                     .handle(
                             new Exchange(
-                                    request, parameter, query, access, body, held, bodyTimeout));
+                                    request,
+                                    parameter,
+                                    query,
+                                    access,
+                                    room,
+                                    body,
+                                    held,
+                                    bodyTimeout));
         }
     }
 

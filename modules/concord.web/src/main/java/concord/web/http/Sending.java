@@ -36,7 +36,11 @@ final class Sending {
     private final ServerRequest request;
     private final ServerResponse response;
 
-    Sending(ServerRequest request, ServerResponse response) {
+    private final ResponseShare held;
+
+    /// @param held is told the client's progress
+    Sending(ServerRequest request, ServerResponse response, ResponseShare held) {
+        this.held = held;
         this.request = request;
         this.response = response;
     }
@@ -77,7 +81,7 @@ final class Sending {
         if (!compressed) {
             response.contentLength(body.length());
         }
-        try (OutputStream out = stream(compressed)) {
+        try (OutputStream out = held.counted(stream(compressed))) {
             body.writeTo(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -104,7 +108,7 @@ final class Sending {
             write(
                     body.source(),
                     body.writer(),
-                    () -> new CloseDelimitedOutput(response, connection),
+                    () -> held.counted(new CloseDelimitedOutput(response, connection)),
                     () -> {});
             return;
         }
@@ -116,7 +120,7 @@ final class Sending {
             write(body.source(), _ -> response.send(), OutputStream::nullOutputStream, () -> {});
             return;
         }
-        write(body.source(), body.writer(), () -> stream(compressed), this::end);
+        write(body.source(), body.writer(), () -> held.counted(stream(compressed)), this::end);
     }
 
     /// Writes a body and terminates it only on success, so that the terminator proves it complete.

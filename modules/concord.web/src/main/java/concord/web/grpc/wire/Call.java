@@ -7,10 +7,14 @@ import concord.core.spi.RequestObserver.Observation;
 import concord.web.http.Credentials;
 import concord.web.http.Exchange;
 import concord.web.http.MemoryBudget;
+import concord.web.http.RequestShare;
+import concord.web.http.ResponseShare;
+import concord.web.http.Transfer;
 import io.grpc.Status;
 import io.helidon.common.socket.PeerInfo;
 import io.helidon.http.HeaderName;
 import io.helidon.http.Headers;
+import java.io.OutputStream;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,21 +23,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// A call in progress: its metadata, deadline and cancellation state. A call is aborted by its
 /// client, its deadline, a lost connection or server shutdown.
 public final class Call {
 
-    /// Responses up to this size are exempt from the memory budget.
-    private static final int SMALL_BYTES = 64 << 10;
-
     private final Headers headers;
     private final CurrentRequest request;
     private final PeerInfo peer;
     private final Arrival arrival;
     private final Observation observation;
-    private final MemoryBudget.Share room;
+    private final MemoryBudget budget;
+    private final ResponseShare room;
+    private final ResponseShare events;
     private final @Nullable Long deadlineNanos;
     private final CompletableFuture<Boolean> deadline = new CompletableFuture<>();
     private final Semaphore changed = new Semaphore(0);
@@ -41,21 +46,24 @@ public final class Call {
     private volatile @Nullable Refusal end;
     private volatile Runnable over = () -> {};
 
-    /// @param room accounts for the call's memory
+    /// @param room accounts for the memory of the response
     Call(
             Headers headers,
             CurrentRequest request,
             Arrival.Entrance entrance,
             PeerInfo peer,
             Observation observation,
-            MemoryBudget.Share room,
+            MemoryBudget budget,
+            ResponseShare room,
             Optional<Duration> timeout) {
         this.headers = headers;
         this.request = request;
         this.peer = peer;
         this.arrival = Arrival.from(entrance, peer.address(), request.trace());
         this.observation = observation;
+        this.budget = budget;
         this.room = room;
+        this.events = budget.events();
         this.deadlineNanos = timeout.map(it -> System.nanoTime() + nanos(it)).orElse(null);
     }
 
@@ -67,6 +75,7 @@ public final class Call {
                 Arrival.Entrance.HTTP,
                 exchange.request().remotePeer(),
                 Observation.NONE,
+                exchange.budget(),
                 exchange.responseRoom(),
                 timeout);
     }
@@ -87,8 +96,8 @@ public final class Call {
     }
 
     /// Returns a separate reservation for queued requests.
-    MemoryBudget.Share queueRoom() {
-        return room.sibling();
+    RequestShare queueRoom() {
+        return budget.queue();
     }
 
     private static long nanos(Duration duration) {
@@ -110,21 +119,61 @@ public final class Call {
         return arrival;
     }
 
-    /// Reserves memory for a large response until the call completes.
+    /// Makes a read, and reserves memory for its result until the call completes.
     ///
-    /// @throws concord.core.ConcordException.Overloaded if the budget is exhausted
-    public void hold(long bytes) {
-        if (bytes > SMALL_BYTES) {
-            room.take(bytes);
-        }
+    /// @see ResponseShare#read
+    public <T> T read(Supplier<T> read, ToLongFunction<T> size) {
+        return room.read(read, size, this::patience);
     }
 
-    /// Reserves memory for a response that it is too late to reject. This may exceed the budget and
-    /// hold off later requests.
-    public void holdAnyway(long bytes) {
-        if (bytes > SMALL_BYTES) {
-            room.takeAnyway(bytes);
-        }
+    /// Reserves memory for a response, or for the next part of it, until the call completes.
+    ///
+    /// @see ResponseShare#hold
+    public void hold(long bytes) {
+        room.hold(bytes, this::patience);
+    }
+
+    /// Reserves memory for the result of a write until the call completes.
+    ///
+    /// @see ResponseShare#holdWritten
+    public void holdWritten(long bytes) {
+        room.holdWritten(bytes, this::patience);
+    }
+
+    private ResponseShare.Patience patience() {
+        return new ResponseShare.Patience(
+                remaining().orElse(ResponseShare.PATIENCE), this::remaining);
+    }
+
+    /// Reserves memory for the events that this thread builds and sends until it closes the result.
+    ///
+    /// @see ResponseShare#events
+    public Transfer events(long bytes) {
+        return events.events(bytes, this::check, this::evict);
+    }
+
+    /// Returns a stream to the client that notes its progress with the events.
+    public OutputStream counted(OutputStream out) {
+        return events.counted(out);
+    }
+
+    /// Watches the sending of a message for which memory may be reserved.
+    Transfer sending() {
+        return room.isEmpty() ? Transfer.UNWATCHED : room.transfer(this::evict);
+    }
+
+    /// Notes that bytes were sent to the client.
+    void moved(int bytes) {
+        room.moved(bytes);
+        events.moved(bytes);
+    }
+
+    /// Aborts the call with a status on which clients resume.
+    void evict() {
+        end(
+                Refusal.of(
+                        ErrorCode.CLUSTER_UNAVAILABLE,
+                        "the client reads too slowly, and others wait for the memory (limits.requests-max-bytes); read faster or request less"));
     }
 
     /// Returns the time left until the deadline, if there is one.
@@ -198,6 +247,7 @@ public final class Call {
     /// Completes the call and cancels its deadline timer.
     void done(Status.Code status) {
         deadline.complete(false);
+        room.close();
         observation.ended(status.name());
         over.run();
     }

@@ -5,6 +5,7 @@ import io.helidon.common.buffers.DataWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -129,9 +130,7 @@ final class CoalescingWriter implements WholeWriter {
     public void writeNow(BufferData buffer) {
         lock.lock();
         try {
-            while (length >= ROOM_BYTES && !ended) {
-                room.awaitUninterruptibly();
-            }
+            awaitRoom();
             check();
             int more = buffer.available();
             if (gathered.length - length < more) {
@@ -148,6 +147,20 @@ final class CoalescingWriter implements WholeWriter {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// An interrupt ends the connection, as it would in a write to the socket: the frames of a
+    /// stream must not have a gap.
+    private void awaitRoom() {
+        try {
+            while (length >= ROOM_BYTES && !ended) {
+                room.await();
+            }
+        } catch (InterruptedException e) {
+            closing = true;
+            Objects.requireNonNull(sender).interrupt();
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,7 +1,7 @@
 package concord.web.grpc.wire;
 
 import concord.core.ErrorCode;
-import concord.web.http.MemoryBudget;
+import concord.web.http.RequestShare;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import java.util.Arrays;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reassembles gRPC messages (flag, length, payload) from bytes that may be split at any point.
 ///
-/// Buffered bytes count against a [MemoryBudget] until they are released.
+/// Buffered bytes count against a [RequestShare] until they are released.
 final class Deframer {
 
     private static final int PREFIX_BYTES = 5;
@@ -21,7 +21,7 @@ final class Deframer {
     private static final int FIRST_BYTES = 64;
 
     private final long maxBytes;
-    private final MemoryBudget.Share room;
+    private final RequestShare room;
     private final boolean isGzip;
     private final byte[] prefix = new byte[PREFIX_BYTES];
     private int prefixFilled;
@@ -32,7 +32,7 @@ final class Deframer {
     /// @param maxBytes the maximum message size
     /// @param room accounts for buffered messages
     /// @param isGzip whether gzip is allowed; if false, compressed messages are rejected
-    Deframer(long maxBytes, MemoryBudget.Share room, boolean isGzip) {
+    Deframer(long maxBytes, RequestShare room, boolean isGzip) {
         this.maxBytes = maxBytes;
         this.room = room;
         this.isGzip = isGzip;
@@ -109,6 +109,11 @@ final class Deframer {
                                 + maxBytes
                                 + " are allowed (derived from limits.value-max-bytes)")
                 .exception();
+    }
+
+    /// Returns the share that accounts for the messages.
+    RequestShare room() {
+        return room;
     }
 
     /// Releases the memory of the messages received so far.

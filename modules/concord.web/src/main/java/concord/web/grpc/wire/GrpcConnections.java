@@ -223,7 +223,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 CallHeaders.check(headers.httpHeaders());
                 var timeout = CallHeaders.timeout(headers.httpHeaders());
                 TraceContext trace = seen.trace().isPresent() ? seen.trace() : parent;
-                MemoryBudget.Share share = GrpcConnections.this.room.share();
+                MemoryBudget budget = GrpcConnections.this.room;
                 return new GrpcStream(
                         method,
                         new Call(
@@ -232,11 +232,14 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                 Arrival.Entrance.GRPC,
                                 context.remotePeer(),
                                 seen,
-                                share,
+                                budget,
+                                budget.response(),
                                 timeout),
                         outgoing,
                         new Deframer(
-                                messageMaxBytes, share, CallHeaders.isGzip(headers.httpHeaders())),
+                                messageMaxBytes,
+                                budget.request(),
+                                CallHeaders.isGzip(headers.httpHeaders())),
                         messageTimeout,
                         atEnd);
             } catch (RefusalException e) {

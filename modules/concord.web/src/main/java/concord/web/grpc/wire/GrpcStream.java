@@ -2,7 +2,6 @@ package concord.web.grpc.wire;
 
 import static java.lang.System.Logger.Level.ERROR;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import concord.core.ConcordException;
 import concord.core.ErrorCode;
@@ -13,8 +12,6 @@ import io.helidon.http.http2.Http2FrameTypes;
 import io.helidon.http.http2.Http2RstStream;
 import io.helidon.http.http2.Http2StreamState;
 import io.helidon.http.http2.Http2WindowUpdate;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class GrpcStream implements LiveStream {
 
     private static final System.Logger LOG = System.getLogger("concord.web");
-    private static final int PREFIX_BYTES = 5;
+
     private static final long NOTHING = Long.MAX_VALUE;
     private static final Refusal INTERNAL = Refusal.internal();
 
@@ -43,7 +40,7 @@ final class GrpcStream implements LiveStream {
     private byte @Nullable [] request;
 
     /// The response, if the server does not stream.
-    private byte @Nullable [] response;
+    private @Nullable MessageLite response;
 
     /// The requests and the handler's thread, if the method is duplex.
     private @Nullable Inbox<?> inbox;
@@ -118,7 +115,21 @@ final class GrpcStream implements LiveStream {
     private void awaitMessage() {
         if (messageDeadlineNanos == NOTHING) {
             messageDeadlineNanos = System.nanoTime() + messageTimeout.toNanos();
+            deframer.room().awaitClient(this::refuseStalled);
         }
+    }
+
+    private void stopAwaiting() {
+        messageDeadlineNanos = NOTHING;
+        deframer.room().stopAwaiting();
+    }
+
+    private void refuseStalled() {
+        call.end(
+                Refusal.of(
+                        ErrorCode.CLUSTER_UNAVAILABLE,
+                        "a message arrives too slowly, and others need the memory (limits.requests-max-bytes); it was not processed"));
+        finishUnlessRunning();
     }
 
     @Override
@@ -222,14 +233,15 @@ final class GrpcStream implements LiveStream {
 
     /// Consumes received data and handles any complete messages.
     private void receive(BufferData data, boolean last) {
+        deframer.room().moved(data.available());
         for (byte[] it = deframer.next(data); it != null; it = deframer.next(data)) {
             if (method.clientStreams()) {
-                messageDeadlineNanos = NOTHING;
+                stopAwaiting();
             }
             take(it);
         }
         if (last) {
-            messageDeadlineNanos = NOTHING;
+            stopAwaiting();
             end();
         } else if (deframer.isWithin()) {
             awaitMessage();
@@ -314,7 +326,7 @@ final class GrpcStream implements LiveStream {
         if (response == null && !method.serverStreams()) {
             throw protocol("the request ends before it is complete").exception();
         }
-        outgoing.success(response, call);
+        outgoing.success(response, call, messageTimeout);
         finished(Status.Code.OK);
     }
 
@@ -329,30 +341,12 @@ final class GrpcStream implements LiveStream {
     }
 
     private void send(MessageLite message) {
-        byte[] framed = framed(message);
         if (method.serverStreams()) {
             call.check();
-            outgoing.message(framed, call, method.patience());
+            outgoing.message(message, call, method.patience());
         } else {
-            response = framed;
+            response = message;
         }
-    }
-
-    private static byte[] framed(MessageLite message) {
-        int length = message.getSerializedSize();
-        byte[] framed = new byte[PREFIX_BYTES + length];
-        framed[1] = (byte) (length >>> 24);
-        framed[2] = (byte) (length >>> 16);
-        framed[3] = (byte) (length >>> 8);
-        framed[4] = (byte) length;
-        try {
-            CodedOutputStream output = CodedOutputStream.newInstance(framed, PREFIX_BYTES, length);
-            message.writeTo(output);
-            output.checkNoSpaceLeft();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // the array is sized for the message
-        }
-        return framed;
     }
 
     private void ends(@Nullable Refusal refusal) {
@@ -402,6 +396,7 @@ final class GrpcStream implements LiveStream {
             finished = true;
         }
         request = null;
+        response = null;
         deframer.close();
         call.done(status);
         return true;

@@ -1,7 +1,7 @@
 package concord.web.grpc.wire;
 
 import concord.core.ErrorCode;
-import concord.web.http.MemoryBudget;
+import concord.web.http.RequestShare;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ final class Gzip {
     /// @param room accounts for the output as it grows
     /// @throws RefusalException if the message is too large or not valid gzip
     /// @throws concord.core.ConcordException.Overloaded if the memory budget is exhausted
-    static byte[] message(byte[] compressed, long maxBytes, MemoryBudget.Share room) {
+    static byte[] message(byte[] compressed, long maxBytes, RequestShare room) {
         byte[] message = new byte[FIRST_BYTES];
         int length = 0;
         room.take(message.length);

@@ -1,7 +1,7 @@
 package concord.web.grpc.wire;
 
 import concord.core.ConcordException;
-import concord.web.http.MemoryBudget;
+import concord.web.http.RequestShare;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class Inbox<Q> implements AutoCloseable {
 
     private final Call call;
     private final Function<byte[], Q> parser;
-    private final MemoryBudget.Share room;
+    private final RequestShare room;
     private final Queue<byte[]> requests = new ArrayDeque<>();
     private final Semaphore signalled = new Semaphore(0);
     private long bytes;
@@ -48,7 +48,13 @@ public final class Inbox<Q> implements AutoCloseable {
             throw new ConcordException.Overloaded(
                     "too many unanswered requests on one stream; read its responses first");
         }
-        room.take(size);
+        try {
+            room.take(size);
+        } catch (ConcordException.Overloaded e) {
+            // Other clients are the cause, so this one needs a status on which it resumes.
+            throw new ConcordException.Unavailable(String.valueOf(e.getMessage()), e);
+        }
+        room.awaitClient(call::evict);
         requests.add(request);
         signal();
     }
@@ -67,6 +73,7 @@ public final class Inbox<Q> implements AutoCloseable {
         List<Q> all = requests.stream().map(parser).toList();
         requests.clear();
         bytes = 0;
+        room.stopAwaiting();
         room.giveBack();
         return all;
     }

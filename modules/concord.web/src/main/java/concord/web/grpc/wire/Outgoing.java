@@ -1,10 +1,18 @@
 package concord.web.grpc.wire;
 
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
 import concord.core.ErrorCode;
+import concord.web.http.Transfer;
+import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import io.helidon.http.http2.FlowControl;
 import io.helidon.http.http2.Http2ErrorCode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +31,10 @@ final class Outgoing {
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     private static final int OVERHEAD_BYTES = 192;
+    private static final int PREFIX_BYTES = 5;
+
+    /// A larger message is encoded while it is sent, in pieces of this size.
+    private static final int PIECE_BYTES = 64 << 10;
 
     private final DataWriter writer;
     private final int streamId;
@@ -51,15 +63,46 @@ final class Outgoing {
     /// Sends a streamed message.
     ///
     /// @throws RefusalException if the call is aborted or the client stalls
-    void message(byte[] framed, Call call, Method.Patience patience) {
-        int sent = 0;
+    void message(MessageLite message, Call call, Method.Patience patience) {
+        try (var _ = call.sending()) {
+            OutputStream out =
+                    new OutputStream() {
+                        @Override
+                        public void write(int b) {
+                            write(new byte[] {(byte) b}, 0, 1);
+                        }
+
+                        @Override
+                        public void write(byte[] bytes, int offset, int length) {
+                            send(bytes, offset, offset + length, call, patience);
+                        }
+                    };
+            int size = Math.min(PIECE_BYTES, PREFIX_BYTES + message.getSerializedSize());
+            encode(message, CodedOutputStream.newInstance(out, size));
+            withinMessage = false;
+        }
+    }
+
+    private static void encode(MessageLite message, CodedOutputStream output) {
+        try {
+            output.write((byte) 0); // not compressed
+            output.writeFixed32NoTag(Integer.reverseBytes(message.getSerializedSize()));
+            message.writeTo(output);
+            output.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // neither kind of output throws it
+        }
+    }
+
+    private void send(byte[] bytes, int from, int to, Call call, Method.Patience patience) {
         long wait = SHORTEST_WAIT_MILLIS;
         long since = System.nanoTime();
-        withinMessage = true;
-        while (sent < framed.length) {
-            int part = part(framed, sent);
+        for (int at = from; at < to; ) {
+            int part = part(bytes, at, Math.min(to - at, PIECE_BYTES), call);
             if (part > 0) {
-                sent += part;
+                at += part;
+                withinMessage = true;
+                call.moved(part);
                 wait = SHORTEST_WAIT_MILLIS;
                 since = System.nanoTime();
                 continue;
@@ -72,26 +115,26 @@ final class Outgoing {
                                         + " message, and read faster or request less")
                         .exception();
             }
-            if (sent == 0) {
-                withinMessage = false;
-            }
             call.awaitChange(wait);
             call.check();
-            withinMessage = true;
             wait = Math.min(2 * wait, LONGEST_WAIT_MILLIS);
         }
-        withinMessage = false;
     }
 
-    private int part(byte[] framed, int sent) {
-        room.lock();
+    private int part(byte[] bytes, int at, int wanted, Call call) {
+        try {
+            room.lockInterruptibly(); // its holder may be blocked by the client
+        } catch (InterruptedException e) {
+            call.cancel();
+            return 0;
+        }
         try {
             int part =
                     Math.min(
-                            framed.length - sent,
+                            wanted,
                             Math.min(window.getRemainingWindowSize(), window.maxFrameSize()));
             if (part > 0) {
-                write(frames(part).data(framed, sent, part));
+                write(frames(part).data(bytes, at, part));
                 window.decrementWindowSize(part);
             }
             return part;
@@ -104,13 +147,22 @@ final class Outgoing {
     ///
     /// @param last the response of a unary call; written together with headers and trailers if the
     ///   window allows
-    void success(byte @Nullable [] last, Call call) {
+    /// @param timeout the time allowed to send it
+    void success(@Nullable MessageLite last, Call call, Duration timeout) {
         if (last == null) {
             write(frames(0).success());
-        } else if (!sentAtOnce(last)) {
-            message(last, call, Method.Patience.A_MINUTE);
+        } else if (last.getSerializedSize() > PIECE_BYTES || !sentAtOnce(framed(last))) {
+            try (var _ = Transfer.within(timeout)) {
+                message(last, call, Method.Patience.A_MINUTE);
+            }
             write(frames(0).success());
         }
+    }
+
+    private static byte[] framed(MessageLite message) {
+        byte[] framed = new byte[PREFIX_BYTES + message.getSerializedSize()];
+        encode(message, CodedOutputStream.newInstance(framed));
+        return framed;
     }
 
     private boolean sentAtOnce(byte[] last) {
@@ -130,7 +182,9 @@ final class Outgoing {
     /// Fails the call, and resets the stream if the client is still sending.
     void refuse(Refusal refusal) {
         if (withinMessage) {
-            write(frames(0).reset(Http2ErrorCode.CANCEL));
+            // etcd's clients resume a watch after an internal error, but not after a cancel.
+            boolean resumes = refusal.status() == Status.Code.UNAVAILABLE;
+            write(frames(0).reset(resumes ? Http2ErrorCode.INTERNAL : Http2ErrorCode.CANCEL));
             return;
         }
         Frames frames = frames(0).refusal(refusal.with(Refusal.REQUEST_ID, requestId));

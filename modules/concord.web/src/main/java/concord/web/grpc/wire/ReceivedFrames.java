@@ -216,7 +216,7 @@ final class ReceivedFrames {
                 yield over;
             }
             case Frame.RST_STREAM -> {
-                streams.reset(stream);
+                streams.cancelled(stream);
                 yield over;
             }
             case Frame.WINDOW_UPDATE -> over;

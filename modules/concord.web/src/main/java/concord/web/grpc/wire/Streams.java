@@ -1,8 +1,11 @@
 package concord.web.grpc.wire;
 
 import io.helidon.http.http2.Http2ErrorCode;
+import io.helidon.http.http2.Http2Exception;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +19,23 @@ final class Streams {
 
     private static final int PROTOCOL = Http2ErrorCode.PROTOCOL.code();
 
+    /// A reset is rapid if it comes this soon after its request, and before any response. Only so
+    /// many are allowed in a period, because they start work beyond the limit of open streams.
+    private static final long RAPID_NANOS = 100_000_000;
+
+    private static final int RAPID_RESETS_MAX = 2_000;
+    private static final long PERIOD_NANOS = 10_000_000_000L;
+
     /// The streams on which the client may still send, and those that await a complete response.
     private final Set<Integer> receiving = new HashSet<>();
 
     private final Set<Integer> answering = new HashSet<>();
+
+    /// When each stream began that has no response headers yet.
+    private final Map<Integer, Long> unanswered = new HashMap<>();
+
+    private int rapidResets;
+    private long periodStartNanos = System.nanoTime();
 
     /// Streams that the server reset while the client was sending. Helidon still expects their
     /// data.
@@ -40,6 +56,7 @@ final class Streams {
             newest = stream;
             receiving.add(stream);
             answering.add(stream);
+            unanswered.put(stream, System.nanoTime());
         }
         return true;
     }
@@ -69,8 +86,27 @@ final class Streams {
         receiving.remove(stream);
     }
 
+    /// Records a reset by the client.
+    ///
+    /// @throws Http2Exception after too many rapid ones
+    synchronized void cancelled(int stream) {
+        Long begun = unanswered.get(stream);
+        long now = System.nanoTime();
+        if (now - periodStartNanos > PERIOD_NANOS) {
+            periodStartNanos = now;
+            rapidResets = 0;
+        }
+        if (begun != null && now - begun < RAPID_NANOS && ++rapidResets > RAPID_RESETS_MAX) {
+            throw new Http2Exception(
+                    Http2ErrorCode.ENHANCE_YOUR_CALM,
+                    "too many streams were reset as soon as they were opened");
+        }
+        reset(stream);
+    }
+
     /// Records a reset by either peer.
     synchronized void reset(int stream) {
+        unanswered.remove(stream);
         receiving.remove(stream);
         answered(stream);
     }
@@ -95,6 +131,7 @@ final class Streams {
             int stream = Frame.stream(bytes, at);
             switch (Frame.type(bytes, at)) {
                 case Frame.DATA, Frame.HEADERS -> {
+                    unanswered.remove(stream);
                     if (Frame.has(Frame.END_STREAM, bytes, at)) {
                         answered(stream);
                     }

@@ -1,0 +1,25 @@
+package concord.web.http;
+
+/// Lets another thread interrupt the current one, but only until [#end].
+final class Interruption {
+
+    private final Thread worker = Thread.currentThread();
+    private boolean ended;
+    private boolean interrupted;
+
+    synchronized void interrupt() {
+        if (!ended) {
+            interrupted = true;
+            worker.interrupt();
+        }
+    }
+
+    /// Returns whether the thread was interrupted, and clears that interrupt.
+    synchronized boolean end() {
+        ended = true;
+        if (interrupted) {
+            var _ = Thread.interrupted();
+        }
+        return interrupted;
+    }
+}
