@@ -114,8 +114,7 @@ public final class Membership {
     /// @param atOnce whether to remove that one in the same change
     void add(String id, String address, String replaced, boolean atOnce) {
         Peer peer = new Peer(id, Endpoint.parse("the address of the new member", address));
-        RaftConfiguration now = settled();
-        Collection<RaftPeer> before = now.getCurrentPeers();
+        Collection<RaftPeer> before = voters();
         if (before.stream().anyMatch(it -> it.getId().toString().equals(id))) {
             throw new ConcordException.ConditionFailed(
                     "there is a member "
@@ -125,7 +124,7 @@ public final class Membership {
         requireRoom(before, replaced);
         List<RaftPeer> after = new ArrayList<>(atOnce ? without(replaced, before) : before);
         after.add(peer.toRaftPeer());
-        invite(peer, now.getLogEntryIndex());
+        invite(peer, settled().getLogEntryIndex());
         change(before, after);
     }
 
@@ -135,14 +134,21 @@ public final class Membership {
         return voters().size() >= 3;
     }
 
-    /// The configuration, provided that no change is in progress: one at a time (Ongaro's
-    /// dissertation, §4.1).
+    /// The configuration, once it is committed and not joint. The leader makes short changes of its
+    /// own, to record a new address.
     private RaftConfiguration settled() {
-        RaftConfiguration now = configuration();
-        if (!now.getPreviousPeers().isEmpty() || now.getLogEntryIndex() > raft.committedIndex()) {
-            throw MembershipReplies.inProgress();
+        long end = System.nanoTime() + CALL_LIMIT.toNanos();
+        while (true) {
+            RaftConfiguration now = configuration();
+            if (now.getPreviousPeers().isEmpty()
+                    && now.getLogEntryIndex() <= raft.committedIndex()) {
+                return now;
+            }
+            if (System.nanoTime() > end) {
+                throw MembershipReplies.inProgress();
+            }
+            LockSupport.parkNanos(20_000_000);
         }
-        return now;
     }
 
     private void change(Collection<RaftPeer> before, List<RaftPeer> after) {
@@ -249,7 +255,7 @@ public final class Membership {
     }
 
     void remove(String id) {
-        Collection<RaftPeer> before = settled().getCurrentPeers();
+        Collection<RaftPeer> before = voters();
         change(before, without(id, before));
     }
 
