@@ -61,6 +61,8 @@ public final class PartialLog {
                 self);
     }
 
+    /// Refuses such a log, where no leader can send the rest.
+    ///
     /// @throws ConcordException.OpenFailed if the member has such a log
     public void refuse() throws IOException {
         if (unfinishedJoin().isPresent()) {
