@@ -155,8 +155,7 @@ final class Period {
         long healed = System.nanoTime();
         raiseTheDead();
         for (Machine machine : world.machines()) {
-            Waiting.until(() -> !machine.isRunning() || probe.isOpen(machine), OPENING);
-            if (!probe.isOpen(machine)) {
+            if (!probe.opens(machine, OPENING)) {
                 report.anomaly(machine.name() + " does not open\n" + machine.lastLines());
             }
         }

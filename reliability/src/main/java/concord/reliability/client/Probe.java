@@ -46,6 +46,14 @@ public final class Probe {
         return ask(machine, Connection.request("status"), PATIENCE_MILLIS).isPresent();
     }
 
+    /// Waits until a member that was started is open, or has ended.
+    ///
+    /// @return whether it is open
+    public boolean opens(Machine machine, Duration limit) {
+        return Waiting.until(() -> !machine.isRunning() || isOpen(machine), limit)
+                && machine.isRunning();
+    }
+
     /// Whether a member accepts a write and returns it in a strong read.
     public boolean serves(Machine machine) {
         String key = "probe/" + machine.name();

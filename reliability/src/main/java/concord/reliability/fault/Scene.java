@@ -44,8 +44,7 @@ public record Scene(
     ///
     /// @return whether it is open
     boolean opens(Machine machine) {
-        Waiting.until(() -> !machine.isRunning() || probe.isOpen(machine), OPENING);
-        return probe.isOpen(machine);
+        return probe.opens(machine, OPENING);
     }
 
     /// Waits until a started member is open, serves, and has the same state as the others.
