@@ -138,6 +138,13 @@ final class AuditObserver implements Observer, OperationObserver {
     }
 
     @Override
+    public Optional<String> problem() {
+        return writer.hasDied()
+                ? Optional.of("the audit trail has stopped (" + writer.failure() + "): restart")
+                : Optional.empty();
+    }
+
+    @Override
     public Optional<AuditTrail> trail() {
         return Optional.of(trail);
     }

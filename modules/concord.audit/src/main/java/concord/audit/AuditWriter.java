@@ -51,6 +51,7 @@ final class AuditWriter implements Runnable {
     private volatile @Nullable String failure;
     private volatile boolean closing;
     private volatile boolean ended;
+    private volatile boolean died;
     private volatile long closeBy;
 
     private long droppedTold;
@@ -102,6 +103,11 @@ final class AuditWriter implements Runnable {
         return failure;
     }
 
+    /// Whether the thread has ended with a failure, so that nothing more is written.
+    boolean hasDied() {
+        return died;
+    }
+
     /// Returns whether the writer has terminated.
     boolean isEnded() {
         return ended;
@@ -131,6 +137,7 @@ final class AuditWriter implements Runnable {
         } catch (RuntimeException | Error e) {
             failures.incrementAndGet();
             failure = "the writer has failed: " + e;
+            died = true;
             log.log(ERROR, "The audit trail cannot be written any more. Please report this.", e);
         } finally {
             ended = true;

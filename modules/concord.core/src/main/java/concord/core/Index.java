@@ -1,7 +1,7 @@
 package concord.core;
 
 import concord.core.query.Pointer;
-import java.nio.charset.StandardCharsets;
+import concord.core.value.Utf8;
 
 /// The definition of a secondary index on a field of JSON values. Indexes are part of the
 /// replicated state.
@@ -21,7 +21,7 @@ public record Index(String name, String pointer, boolean unique) {
     ///
     /// @throws ConcordException.InvalidRequest if either is invalid
     public Index {
-        int length = name.getBytes(StandardCharsets.UTF_8).length;
+        int length = Utf8.of("name of the index", name).length;
         if (length < 1 || length > NAME_MAX_BYTES) {
             throw new ConcordException.InvalidRequest(
                     "name of the index has "

@@ -63,7 +63,7 @@ public sealed interface Predicate {
     ///
     /// @throws ConcordException.InvalidRequest if it is not a valid predicate
     static Predicate parse(String json) {
-        return PredicateJson.read(Value.json(json).json(), "where");
+        return PredicateJson.read(PredicateJson.tree(json), "where");
     }
 
     /// Returns the JSON form that [#parse] accepts.

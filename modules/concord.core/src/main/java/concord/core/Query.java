@@ -1,7 +1,9 @@
 package concord.core;
 
-import concord.core.query.KeyFilter;
+import concord.core.query.KeyPattern;
+import concord.core.query.PredicateJson;
 import concord.core.query.QueryJson;
+import concord.core.value.Utf8;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -54,7 +56,9 @@ public record Query(
             throw new ConcordException.InvalidRequest(
                     "revision is " + revision.getAsLong() + "; it must not be negative");
         }
-        pattern.ifPresent(KeyFilter::compile);
+        suffix.ifPresent(it -> Utf8.of("suffix", it));
+        contains.ifPresent(it -> Utf8.of("contains", it));
+        pattern.ifPresent(KeyPattern::check);
         prefix.ifPresent(Range::prefix);
     }
 
@@ -105,7 +109,7 @@ public record Query(
     ///
     /// @throws ConcordException.InvalidRequest if it is not a valid query
     public static Query parse(String json) {
-        return QueryJson.read(Value.json(json).json());
+        return QueryJson.read(PredicateJson.tree(json));
     }
 
     /// Returns the JSON form that [#parse] accepts.

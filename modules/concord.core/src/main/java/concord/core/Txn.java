@@ -1,6 +1,6 @@
 package concord.core;
 
-import java.nio.charset.StandardCharsets;
+import concord.core.value.Utf8;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,7 @@ public record Txn(
         success.forEach(Txn::check);
         failure.forEach(Txn::check);
         idempotencyKey.ifPresent(key -> {
-            int length = key.getBytes(StandardCharsets.UTF_8).length;
+            int length = Utf8.of("idempotency_key", key).length;
             if (length < 1 || length > IDEMPOTENCY_KEY_MAX_BYTES) {
                 throw new ConcordException.InvalidRequest(
                         "idempotency_key has "

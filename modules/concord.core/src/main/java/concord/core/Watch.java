@@ -1,6 +1,6 @@
 package concord.core;
 
-import concord.core.query.KeyFilter;
+import concord.core.query.KeyPattern;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public record Watch(
             throw new ConcordException.InvalidRequest(
                     "from_revision is " + from.getAsLong() + "; the first revision is 1");
         }
-        pattern.ifPresent(KeyFilter::compile);
+        pattern.ifPresent(KeyPattern::of);
         if (!range.hasOnlyBounds()) {
             throw new ConcordException.InvalidRequest(
                     "the range of a watch must not have an order, limit, cursor or revision");

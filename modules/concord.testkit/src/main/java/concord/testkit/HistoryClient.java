@@ -1,16 +1,20 @@
 package concord.testkit;
 
 import concord.core.Condition;
+import concord.core.CountedPage;
 import concord.core.Delete;
 import concord.core.Deleted;
+import concord.core.DeletedRange;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Got;
 import concord.core.Key;
 import concord.core.Operation;
+import concord.core.Page;
 import concord.core.Put;
 import concord.core.Result;
 import concord.core.Store;
+import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
@@ -117,7 +121,8 @@ public final class HistoryClient {
             case Written written -> answer(written);
             case Deleted deleted -> answer(deleted);
             case Got(Optional<Entry> entry) -> answer(entry);
-            default -> throw new IllegalStateException("unexpected result: " + result);
+            case Touched _, Page _, CountedPage _, DeletedRange _, TxnResult _ ->
+                    throw new IllegalStateException("unexpected result: " + result);
         };
     }
 

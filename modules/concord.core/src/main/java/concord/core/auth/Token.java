@@ -1,7 +1,7 @@
 package concord.core.auth;
 
 import concord.core.ConcordException;
-import java.nio.charset.StandardCharsets;
+import concord.core.value.Utf8;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public record Token(
     ///
     /// @throws ConcordException.InvalidRequest if either is invalid
     public static void check(String name, List<String> roles) {
-        int length = name.getBytes(StandardCharsets.UTF_8).length;
+        int length = Utf8.of("name of the token", name).length;
         if (length < 1 || length > NAME_MAX_BYTES) {
             throw new ConcordException.InvalidRequest(
                     "name of the token has "

@@ -315,9 +315,13 @@ public record BackupDirectory(Path path) {
         try {
             return BackupFormat.check(file);
         } catch (ConcordException.Damaged e) {
-            throw new ConcordException.InvalidRequest(
-                    "the backup is refused, and nothing was changed: " + e.getMessage());
+            throw refused(e);
         }
+    }
+
+    static ConcordException.InvalidRequest refused(ConcordException.Damaged damage) {
+        return new ConcordException.InvalidRequest(
+                "the backup is refused, and nothing was changed: " + damage.getMessage());
     }
 
     /// Lists the stored backups, newest first.

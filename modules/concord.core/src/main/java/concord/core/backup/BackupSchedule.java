@@ -3,6 +3,7 @@ package concord.core.backup;
 import concord.core.Backup;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.spi.Background;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Surroundings;
@@ -48,9 +49,8 @@ public final class BackupSchedule implements AutoCloseable {
         this.thread =
                 interval.isZero()
                         ? null
-                        : Thread.ofPlatform()
-                                .daemon()
-                                .name("concord-backup")
+                        : new Background(engine::stop)
+                                .thread("concord-backup")
                                 .start(() -> run(interval));
     }
 

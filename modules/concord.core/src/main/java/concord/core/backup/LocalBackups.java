@@ -11,11 +11,13 @@ import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.machine.BackupFormat;
 import concord.core.machine.BackupImage;
+import concord.core.machine.BackupSurvey;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
 import concord.core.spi.Event;
 import concord.core.spi.MemoryBounds;
 import concord.core.store.Calls;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -212,8 +214,7 @@ public final class LocalBackups implements Backups {
 
     private Restored restore(Path file, Backup backup) throws IOException {
         long start = System.nanoTime();
-        // Only half is charged, because the replaced state is freed.
-        requireRoom((backup.bytes() + backup.keys() * StoreMachine.KEY_BYTES) / 2);
+        requireRoom(file);
         Reply.Counted done;
         try (InputStream in = Files.newInputStream(file)) {
             done = new Restoration(calls, backup.bytes()).run(in);
@@ -229,10 +230,22 @@ public final class LocalBackups implements Backups {
         return new Restored(done.revision(), done.count(), backup);
     }
 
-    /// @throws ConcordException.Overloaded if this would exceed the store's memory limit
-    private void requireRoom(long bytes) {
+    /// @throws ConcordException.Overloaded if the restore would exceed the store's memory limit
+    private void requireRoom(Path file) throws IOException {
         MemoryBounds bounds = calls.engine().bounds(MemoryBounds.of(settings));
-        bounds.check(machine.heldBytes(bounds.historyBytes()), bytes);
+        long bytes;
+        try {
+            bytes =
+                    BackupSurvey.heldBytes(
+                            () -> new BufferedInputStream(Files.newInputStream(file)),
+                            Math.max(calls.limits().own(), Runtime.getRuntime().maxMemory() / 4));
+        } catch (ConcordException.Damaged e) {
+            throw BackupDirectory.refused(e);
+        }
+        // The replaced state is freed afterwards, so half is charged, up to half of the limit.
+        bounds.check(
+                machine.heldBytes(bounds.historyBytes()),
+                bytes - Math.min(bytes, bounds.storeBytes()) / 2);
     }
 
     @Override

@@ -7,8 +7,10 @@ import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Predicate;
 import concord.core.Value;
+import concord.core.query.PredicateJson;
 import concord.core.value.StoredKey;
 import concord.core.value.StoredValue;
+import concord.core.value.Utf8;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -108,7 +110,7 @@ final class Bytes {
     }
 
     static void write(Sink sink, String text) {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        byte[] utf8 = Utf8.of("a text of the request", text);
         sink.putInt(utf8.length);
         sink.putBytes(utf8);
     }
@@ -172,8 +174,13 @@ final class Bytes {
             case BYTEWISE ->
                     new Condition.Bytewise(
                             readConstant(source, Comparison.class), readValue(source));
-            case UP_TO ->
-                    new Condition.UpTo(readOptional(source, Bytes::readKey), readCondition(source));
+            case UP_TO -> {
+                Optional<Key> end = readOptional(source, Bytes::readKey);
+                if (source.hasRemaining() && source.get(source.position()) == UP_TO) {
+                    throw new ConcordException.Damaged("a compare has two ranges");
+                }
+                yield new Condition.UpTo(end, readCondition(source));
+            }
             case WHERE -> new Condition.Where(readPredicate(source));
             default -> throw new ConcordException.Damaged("unknown condition " + tag);
         };
@@ -182,7 +189,7 @@ final class Bytes {
     /// Reads a predicate in exactly the form that is written.
     private static Predicate readPredicate(ByteBuffer source) {
         String json = readText(source);
-        Predicate predicate = Predicate.parse(json);
+        Predicate predicate = PredicateJson.read(Value.json(json).json(), "where");
         if (!predicate.toJson().equals(json)) {
             throw new ConcordException.Damaged("a predicate is not in canonical form");
         }

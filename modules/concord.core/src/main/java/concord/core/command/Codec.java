@@ -4,6 +4,8 @@ import concord.core.ConcordException;
 import concord.core.Index;
 import concord.core.Put;
 import concord.core.Query;
+import concord.core.Value;
+import concord.core.query.QueryJson;
 import concord.core.request.Attribute;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -136,7 +138,7 @@ public final class Codec {
                 source,
                 tag ->
                         switch (tag) {
-                            case TRANSACT -> new Command.Transact(Operations.readTxn(source));
+                            case TRANSACT -> new Command.Transact(Operations.readTxn(source, 1));
                             case TICK -> new Command.Tick(source.getLong());
                             case DELETE_WHERE -> new Command.DeleteWhere(readQuery(source));
                             case CREATE_INDEX ->
@@ -171,10 +173,17 @@ public final class Codec {
                         });
     }
 
+    /// Whether a command equals its decoded form.
+    public static boolean isExact(Command command) {
+        ByteBuffer bytes = ByteBuffer.allocate(length(command));
+        write(bytes, command);
+        return command.equals(readCommand(bytes.flip()));
+    }
+
     /// Reads a query in exactly the form that is written.
     private static Query readQuery(ByteBuffer source) {
         String json = Bytes.readText(source);
-        Query query = Query.parse(json);
+        Query query = QueryJson.read(Value.json(json).json());
         if (!query.toJson().equals(json)) {
             throw new ConcordException.Damaged("a query is not in canonical form");
         }

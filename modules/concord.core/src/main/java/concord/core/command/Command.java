@@ -1,12 +1,18 @@
 package concord.core.command;
 
+import concord.core.Amend;
 import concord.core.ConcordException;
 import concord.core.Condition;
+import concord.core.CountedRange;
 import concord.core.Delete;
+import concord.core.DeleteRange;
+import concord.core.Get;
 import concord.core.Index;
 import concord.core.Mutation;
 import concord.core.Operation;
+import concord.core.Put;
 import concord.core.Query;
+import concord.core.Range;
 import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.request.Attribute;
@@ -53,12 +59,13 @@ public sealed interface Command
     }
 
     private static boolean addsData(Operation operation) {
-        if (operation instanceof Txn txn) {
-            return txn.success().stream().anyMatch(it -> addsData(it))
-                    || txn.failure().stream().anyMatch(it -> addsData(it));
-        }
-        return operation instanceof Mutation<?>
-                && !(operation instanceof Delete || operation instanceof Touch);
+        return switch (operation) {
+            case Put _, Amend _ -> true;
+            case Delete _, Touch _, DeleteRange _, Get _, Range _, CountedRange _ -> false;
+            case Txn txn ->
+                    txn.success().stream().anyMatch(it -> addsData(it))
+                            || txn.failure().stream().anyMatch(it -> addsData(it));
+        };
     }
 
     /// Whether this is an everyday write that compares no JSON, and so is applied without deep

@@ -82,7 +82,7 @@ final class Operations {
         }
     }
 
-    static Operation read(ByteBuffer source) {
+    private static Operation read(ByteBuffer source, int depth) {
         byte tag = source.get();
         return switch (tag) {
             case GET -> new Get(Bytes.readKey(source));
@@ -93,7 +93,7 @@ final class Operations {
                 yield new CountedRange(revision == -1 ? range : range.at(revision));
             }
             case DELETE_RANGE -> new DeleteRange(readRange(source), Bytes.readFlag(source));
-            case NESTED -> readTxn(source);
+            case NESTED -> readTxn(source, depth + 1);
             default -> readMutation(tag, source);
         };
     }
@@ -267,7 +267,16 @@ final class Operations {
         Bytes.write(sink, txn.idempotencyKey(), (to, key) -> Bytes.write(to, key));
     }
 
-    static Txn readTxn(ByteBuffer source) {
+    /// Refuses a nesting that no release writes, before it can exhaust the stack.
+    static void checkDepth(int depth) {
+        if (depth > Txn.DEPTH_MAX) {
+            throw new ConcordException.Damaged("transactions are nested too deeply");
+        }
+    }
+
+    /// @param depth 1 for the outermost transaction
+    static Txn readTxn(ByteBuffer source, int depth) {
+        checkDepth(depth);
         return new Txn(
                 Bytes.readList(
                         source,
@@ -277,8 +286,8 @@ final class Operations {
                                         Bytes.readFlag(it)
                                                 ? Bytes.readCondition(it)
                                                 : Condition.ALWAYS)),
-                Bytes.readList(source, Operations::read),
-                Bytes.readList(source, Operations::read),
+                Bytes.readList(source, it -> read(it, depth)),
+                Bytes.readList(source, it -> read(it, depth)),
                 Bytes.readOptional(source, Bytes::readText));
     }
 }

@@ -76,7 +76,7 @@ final class Results {
 
     static Reply readReply(byte tag, ByteBuffer source) {
         return switch (tag) {
-            case TRANSACTED -> new Reply.ToTransact(readTxnResult(source));
+            case TRANSACTED -> new Reply.ToTransact(readTxnResult(source, 1));
             case TOO_OLD -> new Reply.TooOld(source.getLong(), source.getLong());
             case DONE -> new Reply.Done(source.getLong());
             case COUNTED -> new Reply.Counted(source.getLong(), source.getLong());
@@ -146,10 +146,10 @@ final class Results {
         }
     }
 
-    private static Result read(ByteBuffer source) {
+    private static Result read(ByteBuffer source, int depth) {
         byte tag = source.get();
         return switch (tag) {
-            case TRANSACTED -> readTxnResult(source);
+            case TRANSACTED -> readTxnResult(source, depth + 1);
             case COUNTED_PAGE ->
                     new CountedPage(
                             Bytes.readList(source, Bytes::readEntry),
@@ -170,9 +170,12 @@ final class Results {
         };
     }
 
-    private static TxnResult readTxnResult(ByteBuffer source) {
+    private static TxnResult readTxnResult(ByteBuffer source, int depth) {
+        Operations.checkDepth(depth);
         return new TxnResult(
-                Bytes.readFlag(source), source.getLong(), Bytes.readList(source, Results::read));
+                Bytes.readFlag(source),
+                source.getLong(),
+                Bytes.readList(source, it -> read(it, depth)));
     }
 
     private static Mutation.Effect readEffect(byte tag, ByteBuffer source) {

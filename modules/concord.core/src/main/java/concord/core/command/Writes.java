@@ -1,12 +1,21 @@
 package concord.core.command;
 
 import concord.core.Amend;
+import concord.core.CountedRange;
+import concord.core.Delete;
+import concord.core.DeleteRange;
+import concord.core.Get;
 import concord.core.Lifetime;
 import concord.core.Operation;
 import concord.core.Put;
+import concord.core.Range;
+import concord.core.Touch;
+import concord.core.Txn;
 import concord.core.Value;
+import org.jspecify.annotations.Nullable;
 
-/// The parts that puts and amends have in common.
+/// The parts that puts and amends have in common. Permissions and limits rest on them. A nested
+/// transaction has none of its own.
 public final class Writes {
 
     private Writes() {}
@@ -17,17 +26,24 @@ public final class Writes {
                 switch (operation) {
                     case Put put -> put.lifetime();
                     case Amend amend -> amend.lifetime().orElse(Lifetime.UNLIMITED);
-                    default -> Lifetime.UNLIMITED;
+                    case Delete _, Touch _, DeleteRange _, Get _, Range _, CountedRange _, Txn _ ->
+                            Lifetime.UNLIMITED;
                 };
         return lifetime instanceof Lifetime.Leased(long id) ? id : 0;
     }
 
+    /// The value that an operation stores, or null.
+    public static @Nullable Value value(Operation operation) {
+        return switch (operation) {
+            case Put put -> put.value();
+            case Amend amend -> amend.value().orElse(null);
+            case Delete _, Touch _, DeleteRange _, Get _, Range _, CountedRange _, Txn _ -> null;
+        };
+    }
+
     /// The length of the value that an operation stores, or 0.
     public static int valueBytes(Operation operation) {
-        return switch (operation) {
-            case Put put -> put.value().length();
-            case Amend amend -> amend.value().map(Value::length).orElse(0);
-            default -> 0;
-        };
+        Value value = value(operation);
+        return value == null ? 0 : value.length();
     }
 }

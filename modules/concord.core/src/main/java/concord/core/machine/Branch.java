@@ -4,6 +4,7 @@ import concord.core.Operation;
 import concord.core.Result;
 import concord.core.Txn;
 import concord.core.TxnResult;
+import concord.core.query.Work;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -16,28 +17,30 @@ import java.util.List;
 record Branch(boolean succeeded, List<Operation> operations, List<Branch> nested) {
 
     /// Evaluates the compares at a revision and a log time.
-    static Branch of(Txn txn, Entries entries, long revision, long time) {
+    static Branch of(Txn txn, Entries entries, long revision, long time, Work work) {
         boolean succeeded = true;
         for (Txn.Compare compare : txn.compares()) {
-            succeeded = succeeded && holds(compare, entries, revision, time);
+            succeeded = succeeded && holds(compare, entries, revision, time, work);
         }
         List<Operation> operations = succeeded ? txn.success() : txn.failure();
         List<Branch> nested = new ArrayList<>();
         for (Operation operation : operations) {
             if (operation instanceof Txn inner) {
-                nested.add(of(inner, entries, revision, time));
+                nested.add(of(inner, entries, revision, time, work));
             }
         }
         return new Branch(succeeded, operations, nested);
     }
 
-    private static boolean holds(Txn.Compare compare, Entries entries, long revision, long time) {
+    private static boolean holds(
+            Txn.Compare compare, Entries entries, long revision, long time, Work work) {
         Iterator<Chain> chains = new Scan(entries, compare.range(), revision, time).chains();
-        boolean holds = chains.hasNext() || ConditionEvaluator.holds(compare.condition(), null);
+        boolean holds =
+                chains.hasNext() || ConditionEvaluator.holds(compare.condition(), null, work);
         while (holds && chains.hasNext()) {
             holds =
                     ConditionEvaluator.holds(
-                            compare.condition(), chains.next().aliveAt(revision, time));
+                            compare.condition(), chains.next().aliveAt(revision, time), work);
         }
         return holds;
     }

@@ -1,21 +1,20 @@
 package concord.core.machine;
 
-import com.google.re2j.Pattern;
 import concord.core.Change;
 import concord.core.Key;
 import concord.core.Watch;
-import concord.core.query.KeyFilter;
+import concord.core.query.KeyPattern;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the changes that match a watch.
 public final class ChangeFilter {
 
     private final Watch watch;
-    private final @Nullable Pattern pattern;
+    private final @Nullable KeyPattern pattern;
 
     private ChangeFilter(Watch watch) {
         this.watch = watch;
-        this.pattern = watch.pattern().map(KeyFilter::compile).orElse(null);
+        this.pattern = watch.pattern().map(KeyPattern::of).orElse(null);
     }
 
     /// The filter of a watch.
@@ -24,10 +23,15 @@ public final class ChangeFilter {
     }
 
     /// Returns whether the watch covers a key.
-    public boolean wants(Key key) {
-        return Scan.contains(watch.range(), key)
-                && (pattern == null
-                        || key.text().filter(text -> pattern.matcher(text).find()).isPresent());
+    boolean wants(Key key) {
+        return Scan.contains(watch.range(), key) && (pattern == null || pattern.matches(key));
+    }
+
+    /// A quick test that holds at least for the keys that the watch covers.
+    public boolean mayWant(Key key) {
+        return pattern == null || pattern.isSmall()
+                ? wants(key)
+                : Scan.contains(watch.range(), key);
     }
 
     boolean wants(Change.Type type) {

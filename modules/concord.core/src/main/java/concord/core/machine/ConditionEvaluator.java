@@ -6,6 +6,8 @@ import concord.core.Outcome;
 import concord.core.Predicate;
 import concord.core.Value;
 import concord.core.query.Matcher;
+import concord.core.query.PredicateSize;
+import concord.core.query.Work;
 import concord.core.value.StoredValue;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +20,8 @@ final class ConditionEvaluator {
     /// Whether a write of a key may take effect.
     ///
     /// @param alive the key's version, null when it is absent or expired
-    static Outcome judge(Condition condition, @Nullable Version alive) {
-        if (condition instanceof Condition.Always || holds(condition, alive)) {
+    static Outcome judge(Condition condition, @Nullable Version alive, Work work) {
+        if (condition instanceof Condition.Always || holds(condition, alive, work)) {
             // A compare treats an absent key as 0, but a conditional write requires the key.
             return alive == null && condition instanceof Condition.Numbered
                     ? Outcome.NOT_FOUND
@@ -31,7 +33,26 @@ final class ConditionEvaluator {
     /// Whether a compare of a transaction holds.
     ///
     /// @param alive the key's version, null when it is absent or expired
-    static boolean holds(Condition condition, @Nullable Version alive) {
+    static boolean holds(Condition condition, @Nullable Version alive, Work work) {
+        work.spend(alive == null ? 0 : cost(condition, alive.valueLength()));
+        return holds(condition, alive);
+    }
+
+    private static long cost(Condition condition, int valueBytes) {
+        return switch (condition) {
+            case Condition.Always _, Condition.Exists _, Condition.Numbered _ -> Work.KEY_UNITS;
+            case Condition.Valued(_, Value operand) ->
+                    (long) Work.KEY_UNITS + valueBytes + operand.length();
+            case Condition.Bytewise _ -> Work.KEY_UNITS + valueBytes / 2L; // to inflate it
+            case Condition.UpTo(_, Condition each) -> cost(each, valueBytes);
+            case Condition.Where(Predicate predicate) -> {
+                PredicateSize size = PredicateSize.of(predicate);
+                yield size.bytes() + size.cost(valueBytes);
+            }
+        };
+    }
+
+    private static boolean holds(Condition condition, @Nullable Version alive) {
         return switch (condition) {
             case Condition.Always _ -> true;
             case Condition.Exists(boolean present) -> present == (alive != null);

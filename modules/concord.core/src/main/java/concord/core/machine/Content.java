@@ -9,11 +9,14 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The snapshot section with the entries at the oldest available revision and every change since,
 /// so that history survives a restart.
 final class Content implements SnapshotSection {
+
+    static final byte TAG = 2;
 
     private static final byte END = 0;
     private static final byte ENTRY = 1;
@@ -38,7 +41,7 @@ final class Content implements SnapshotSection {
 
     @Override
     public byte tag() {
-        return 2;
+        return TAG;
     }
 
     @Override
@@ -166,7 +169,7 @@ final class Content implements SnapshotSection {
             throw new ConcordException.Damaged("the history is inconsistent with the revision");
         }
         history.start(floor, floorTime);
-        loadEntries(floor, in);
+        readEntries(floor, in, entries::add);
         long time = floorTime;
         for (long revision = floor + 1; revision <= progress.revision(); revision++) {
             RevisionRecord step = loadStep(revision, in);
@@ -178,7 +181,18 @@ final class Content implements SnapshotSection {
         }
     }
 
-    private void loadEntries(long floor, DataInput in) throws IOException {
+    /// Hands out the entries of a section without history, and keeps none.
+    static void skim(DataInput in, long revision, BiConsumer<StoredKey, Version> entries)
+            throws IOException {
+        if (in.readLong() != revision) {
+            throw new ConcordException.Damaged("the backup image contains history");
+        }
+        var _ = in.readLong();
+        readEntries(revision, in, entries);
+    }
+
+    private static void readEntries(
+            long floor, DataInput in, BiConsumer<StoredKey, Version> entries) throws IOException {
         StoredKey before = null;
         while (readKind(in, ENTRY) == ENTRY) {
             StoredKey key = readKey(in);
@@ -190,7 +204,7 @@ final class Content implements SnapshotSection {
             if (version.modRevision > floor) {
                 throw new ConcordException.Damaged("the revisions of a key are inconsistent");
             }
-            entries.add(key, version);
+            entries.accept(key, version);
         }
     }
 

@@ -41,7 +41,7 @@ final class Expiry {
             writer.remove(chain, true);
         }
         writer.commit();
-        state.indexes.build(state.entries);
+        state.indexes.build(state.entries, state.isBounded());
     }
 
     /// The lease, unless it has expired. An expired lease that is still stored is removed here.

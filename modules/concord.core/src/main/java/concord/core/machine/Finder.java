@@ -9,23 +9,22 @@ import concord.core.Range;
 import concord.core.Value;
 import concord.core.query.KeyFilter;
 import concord.core.query.Matcher;
+import concord.core.query.PredicateSize;
 import concord.core.query.Sargable;
 import concord.core.query.Sargable.Span;
+import concord.core.query.Work;
+import concord.core.value.StoredValue;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Executes queries at a given revision and log time.
 final class Finder {
+
+    private static final long NEWEST = Long.MAX_VALUE;
 
     private final State state;
     private final long revision;
@@ -37,11 +36,16 @@ final class Finder {
         this.time = time;
     }
 
+    /// A finder for the command that is being applied.
+    static Finder ofCommand(State state) {
+        return new Finder(state, NEWEST, state.progress.time());
+    }
+
     /// Plans a query. It prefers an equality on an indexed field, then a range on one, then a key
     /// scan.
     Plan plan(Query query) {
         Access access = access(query);
-        Range range = KeyFilter.of(query).range();
+        Range range = filter(query).range();
         return access == null
                 ? new Plan(Optional.empty(), Optional.empty(), range)
                 : new Plan(
@@ -109,48 +113,85 @@ final class Finder {
 
     /// Counts the matches, ignoring offset and limit.
     long count(Query query) {
-        long[] count = new long[1];
-        forEach(query, _ -> count[0]++);
-        return count[0];
+        long count = 0;
+        for (Iterator<Chain> matches = matches(query); matches.hasNext(); matches.next()) {
+            count++;
+        }
+        return count;
     }
 
-    /// Visits the matching keys in order.
-    void forEach(Query query, Consumer<Chain> found) {
-        matches(query).forEachRemaining(found);
-    }
-
-    private Iterator<Chain> matches(Query query) {
+    /// Returns all matches for a command. Its whole cost is charged first, so a refusal is quick.
+    List<Chain> all(Query query) {
         KeyFilter keys = KeyFilter.of(query);
-        @Nullable Matcher values = query.where().map(Matcher::of).orElse(null);
-        Access access = access(query);
-        Iterator<Chain> candidates =
-                access == null
-                        ? new Scan(state.entries, keys.range(), revision, time).chains()
-                        : candidates(access, keys.range());
+        Search search = new Search(query, keys);
+        search.candidates().forEachRemaining(chain -> state.work.spend(search.cost(chain)));
+        return keys.withStack(() -> {
+            List<Chain> found = new ArrayList<>();
+            Lookahead.filtered(search.candidates(), search::matches).forEachRemaining(found::add);
+            return found;
+        });
+    }
+
+    /// The matches of a read, in order.
+    private Iterator<Chain> matches(Query query) {
+        Search search = new Search(query, filter(query));
+        Work work = state.readWork();
         return Lookahead.filtered(
-                candidates,
+                search.candidates(),
                 chain -> {
-                    if (!keys.matches(chain.key())) {
-                        return false;
-                    }
-                    Version version = version(chain);
-                    return version != null
-                            && version.value != null
-                            && (values == null || values.matches(version.value));
+                    work.spend(search.cost(chain));
+                    return search.matches(chain);
                 });
     }
 
-    private Iterator<Chain> candidates(Access access, Range range) {
-        Set<Chain> found = new LinkedHashSet<>();
-        for (Span span : access.part.spans()) {
-            found.addAll(access.index.candidates(span));
+    private static KeyFilter filter(Query query) {
+        KeyFilter.requireSize(query);
+        return KeyFilter.of(query);
+    }
+
+    /// A compiled query.
+    private final class Search {
+        private final KeyFilter keys;
+        private final @Nullable Matcher values;
+        private final PredicateSize size;
+        private final @Nullable Access access;
+
+        Search(Query query, KeyFilter keys) {
+            this.keys = keys;
+            this.values = query.where().map(Matcher::of).orElse(null);
+            this.size = query.where().map(PredicateSize::of).orElse(new PredicateSize(0, 0));
+            this.access = access(query);
         }
-        Comparator<Chain> order = Chain.IN_ORDER;
-        return found.stream()
-                .filter(chain ->
-                        Scan.contains(range, chain.key()) && Scan.isAfter(range, chain.key()))
-                .sorted(range.descending() ? order.reversed() : order)
-                .iterator();
+
+        /// The live keys that may match, in order.
+        Iterator<Chain> candidates() {
+            Range range = keys.range();
+            if (access == null) {
+                return new Scan(state.entries, range, revision, time).chains();
+            }
+            return access.index.candidates(access.part.spans(), revision == NEWEST).stream()
+                    .filter(chain ->
+                            Scan.contains(range, chain.key())
+                                    && Scan.isAfter(range, chain.key())
+                                    && version(chain) != null)
+                    .sorted(range.descending() ? Chain.IN_ORDER.reversed() : Chain.IN_ORDER)
+                    .iterator();
+        }
+
+        long cost(Chain candidate) {
+            return Work.KEY_UNITS
+                    + keys.cost(candidate.key())
+                    + size.cost(value(candidate).length());
+        }
+
+        boolean matches(Chain candidate) {
+            return keys.matches(candidate.key())
+                    && (values == null || values.matches(value(candidate)));
+        }
+
+        private StoredValue value(Chain alive) {
+            return Objects.requireNonNull(Objects.requireNonNull(version(alive)).value);
+        }
     }
 
     private @Nullable Version version(Chain chain) {
@@ -170,17 +211,8 @@ final class Finder {
 
     /// Answers a lookup by a full scan while the index is being built.
     private Iterator<Chain> searched(SecondaryIndex index, Span span) {
-        TreeMap<byte[], Chain> hits = new TreeMap<>(Arrays::compareUnsigned);
         Iterator<Chain> all = new Scan(state.entries, Range.all(), revision, time).chains();
-        while (all.hasNext()) {
-            Chain chain = all.next();
-            Version version = version(chain);
-            byte[] value = version == null ? null : index.first(version, span);
-            if (value != null) {
-                hits.put(SecondaryIndex.posting(value, chain), chain);
-            }
-        }
-        return hits.values().iterator();
+        return index.search(all, span, this::version).values().iterator();
     }
 
     /// The span that a look-up asks for.

@@ -2,7 +2,9 @@ package concord.core.machine;
 
 import concord.core.ConcordException;
 import concord.core.Index;
+import concord.core.Key;
 import concord.core.query.IndexedFields;
+import concord.core.query.IndexedValues;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.value.StoredKey;
@@ -28,6 +30,9 @@ final class IndexSet implements SnapshotSection {
     /// The number of keys backfilled per log entry.
     private static final int BUILT_PER_ENTRY = 1_000;
 
+    /// From command format 6, a batch also ends after values of this length.
+    private static final long BUILT_BYTES_PER_ENTRY = 1 << 20;
+
     private final ConcurrentSkipListMap<String, SecondaryIndex> indexes =
             new ConcurrentSkipListMap<>();
 
@@ -36,6 +41,11 @@ final class IndexSet implements SnapshotSection {
 
     /// Extracts the fields of all indexes, in the order of `all`.
     private IndexedFields fields = new IndexedFields(List.of());
+
+    private int passes;
+
+    /// The estimate for all indexes, for other threads; null while there is none.
+    private volatile @Nullable PostingsEstimate estimate;
 
     private boolean anyUnique;
     private boolean building;
@@ -65,17 +75,33 @@ final class IndexSet implements SnapshotSection {
     private void note() {
         all = indexes.values().toArray(SecondaryIndex[]::new);
         fields = new IndexedFields(Arrays.stream(all).map(it -> it.pointer).toList());
+        passes = fields.passes();
+        estimate =
+                all.length == 0
+                        ? null
+                        : new PostingsEstimate(
+                                Arrays.stream(all).map(it -> it.definition).toList());
         anyUnique = indexes.values().stream().anyMatch(it -> it.definition.unique());
         building = indexes.values().stream().anyMatch(it -> !it.isComplete());
     }
 
     /// Estimates the memory used by all indexes.
     long heldBytes() {
-        long bytes = 0;
+        long bytes = (long) SecondaryIndex.OWN_BYTES * all.length;
         for (SecondaryIndex index : all) {
             bytes += index.heldBytes();
         }
         return bytes;
+    }
+
+    /// How often indexing reads a document at most.
+    int passes() {
+        return passes;
+    }
+
+    /// Estimates the postings of new documents; null if there is no index. On any thread.
+    @Nullable PostingsEstimate estimate() {
+        return estimate;
     }
 
     boolean isBuilding() {
@@ -91,28 +117,32 @@ final class IndexSet implements SnapshotSection {
     }
 
     /// Backfills the next batch of keys into incomplete indexes.
-    void build(Entries entries) {
+    void build(Entries entries, boolean bounded) {
         if (!building) {
             return;
         }
+        building = false;
         for (SecondaryIndex index : all) {
             if (!index.isComplete()) {
-                build(index, entries);
+                build(index, entries, bounded ? BUILT_BYTES_PER_ENTRY : Long.MAX_VALUE);
+                building |= !index.isComplete();
             }
         }
-        note();
     }
 
-    private static void build(SecondaryIndex index, Entries entries) {
+    private static void build(SecondaryIndex index, Entries entries, long maxBytes) {
         Iterator<Chain> chains = entries.ascending(index.built());
         int count = 0;
+        long bytes = 0;
         while (chains.hasNext()) {
             Chain chain = chains.next();
             index.addAll(chain);
             // Tombstones are reclaimed at different times on each member, so they do not count.
             if (!chain.head().isAbsent()) {
                 index.built(chain.key());
-                if (++count == BUILT_PER_ENTRY) {
+                // A batch begins with the last key of the one before, so it must pass that.
+                bytes += count == 0 ? 0 : chain.head().valueLength();
+                if (++count == BUILT_PER_ENTRY || bytes > maxBytes) {
                     return;
                 }
             }
@@ -123,12 +153,18 @@ final class IndexSet implements SnapshotSection {
     /// Builds a unique index in one step.
     ///
     /// @return a description of a uniqueness violation, or null
-    @Nullable String buildUnique(SecondaryIndex index, Entries entries, long time) {
+    @Nullable String buildUnique(
+            SecondaryIndex index, Entries entries, long time, boolean bounded) {
         Iterator<Chain> chains = entries.ascending(null);
         while (chains.hasNext()) {
             Chain chain = chains.next();
+            List<byte[]> values = index.values(chain, chain.head());
+            if (bounded && IndexedValues.areTooMany(values)) {
+                return tooMany(index.definition, chain.key());
+            }
             index.addAll(chain);
-            String violation = violation(index, chain, index.values(chain.head()), time);
+            String violation =
+                    violation(index, chain, index.posted(chain, chain.head(), values), time);
             if (violation != null) {
                 return violation;
             }
@@ -139,16 +175,16 @@ final class IndexSet implements SnapshotSection {
     }
 
     /// The values that a version has in each index.
-    private List<List<byte[]>> values(Version version) {
+    private List<List<byte[]>> values(Chain chain, Version version) {
         return version.value == null || !version.value.isJson()
                 ? fields.none()
-                : fields.of(version.value.array());
+                : fields.of(version.value.array(), chain.order().length);
     }
 
     /// Indexes a key's new version.
     void changed(Chain chain, Version version) {
         if (all.length > 0) {
-            List<List<byte[]>> values = values(version);
+            List<List<byte[]>> values = values(chain, version);
             for (int i = 0; i < all.length; i++) {
                 all[i].add(chain, version, values.get(i));
             }
@@ -159,16 +195,16 @@ final class IndexSet implements SnapshotSection {
     void forgetBehind(Chain chain, Version oldest) {
         if (all.length > 0) {
             for (Version gone = oldest.older; gone != null; gone = gone.older) {
-                List<List<byte[]>> values = values(gone);
+                List<List<byte[]>> values = values(chain, gone);
                 for (int i = 0; i < all.length; i++) {
-                    all[i].forget(chain, values.get(i), oldest);
+                    all[i].forget(chain, gone, values.get(i), oldest);
                 }
             }
         }
     }
 
     /// Describes a uniqueness violation caused by uncommitted writes, or returns null.
-    @Nullable String violation(Iterable<Chain> written, long time) {
+    @Nullable String violation(Iterable<Chain> written, long time, boolean bounded) {
         IdentityHashMap<Chain, List<List<byte[]>>> known = new IdentityHashMap<>();
         for (int i = 0; i < all.length; i++) {
             if (!all[i].definition.unique()) {
@@ -176,7 +212,12 @@ final class IndexSet implements SnapshotSection {
             }
             Map<ByteBuffer, Chain> own = new HashMap<>();
             for (Chain chain : written) {
-                List<byte[]> values = known.computeIfAbsent(chain, it -> values(it.head())).get(i);
+                List<byte[]> found =
+                        known.computeIfAbsent(chain, it -> values(it, it.head())).get(i);
+                if (bounded && IndexedValues.areTooMany(found)) {
+                    return tooMany(all[i].definition, chain.key());
+                }
+                List<byte[]> values = all[i].posted(chain, chain.head(), found);
                 for (byte[] value : values) {
                     Chain other = own.putIfAbsent(ByteBuffer.wrap(value), chain);
                     if (other != null && other != chain) {
@@ -215,6 +256,19 @@ final class IndexSet implements SnapshotSection {
                 + other.key()
                 + "' would have the same value at "
                 + index.definition.pointer();
+    }
+
+    /// The refusal of a document that a unique index cannot hold.
+    static String tooMany(Index index, Key key) {
+        return "index '"
+                + index.name()
+                + "' is unique, and the values of key '"
+                + key
+                + "' at "
+                + index.pointer()
+                + " would take more than "
+                + (IndexedValues.MAX_BYTES >> 20)
+                + " MiB in it: spread them over several keys";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package concord.core.machine;
 
+import concord.core.ConcordException;
 import concord.core.Index;
 import concord.core.Query;
 import concord.core.Txn;
@@ -9,7 +10,6 @@ import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.request.Attribute;
 import concord.core.request.Permit;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Applies commands to the state.
@@ -36,7 +36,23 @@ final class Interpreter {
         this.restore = new RestoreInterpreter(state);
     }
 
+    /// Applies a command, or refuses it if it exceeds its limit of work.
     Reply apply(Command command) {
+        if (state.isBounded()) {
+            state.work.begin(state.entries.keys(), state.entries.bytes());
+        }
+        try {
+            return execute(command);
+        } catch (ConcordException.InvalidRequest e) {
+            if (!state.work.isExceeded()) {
+                throw e;
+            }
+            writer.rollback();
+            return new Reply.Refused(Reply.Reason.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Reply execute(Command command) {
         return switch (command) {
             case Command.Write(var mutation) -> keys.write(mutation);
             case Command.Transact(Txn txn) -> transactions.once(txn, command);
@@ -46,8 +62,7 @@ final class Interpreter {
                 yield new Reply.Done(state.progress.revision());
             }
             case Command.DeleteWhere(Query query) -> {
-                List<Chain> found = new ArrayList<>();
-                new Finder(state, Long.MAX_VALUE, state.progress.time()).forEach(query, found::add);
+                List<Chain> found = Finder.ofCommand(state).all(query);
                 found.forEach(chain -> writer.remove(chain, false));
                 writer.commit();
                 yield new Reply.Counted(found.size(), state.progress.revision());
@@ -125,7 +140,8 @@ final class Interpreter {
             SecondaryIndex index = state.indexes.add(definition);
             String violation =
                     definition.unique()
-                            ? state.indexes.buildUnique(index, state.entries, state.progress.time())
+                            ? state.indexes.buildUnique(
+                                    index, state.entries, state.progress.time(), state.isBounded())
                             : null;
             if (violation != null) {
                 state.indexes.remove(definition.name());

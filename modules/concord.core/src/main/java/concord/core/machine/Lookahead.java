@@ -40,12 +40,18 @@ final class Lookahead<T> implements Iterator<T> {
 
     @Override
     public T next() {
+        T found = peek();
+        next = null;
+        return found;
+    }
+
+    /// The next element, without consuming it.
+    T peek() {
         var _ = hasNext();
         T found = next;
         if (found == null) {
             throw new NoSuchElementException();
         }
-        next = null;
         return found;
     }
 }

@@ -25,6 +25,7 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
     private final @Nullable Duration timeout;
     private final TraceContext trace = TraceContext.current();
     private final int length;
+    private long growth;
     private @Nullable Reply reply;
     private volatile @Nullable Thread waiter;
 
@@ -42,7 +43,17 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
         waiter = thread;
     }
 
-    Command command() {
+    /// Sets the [#growth], before the command is proposed.
+    public void charge(long bytes) {
+        growth = bytes;
+    }
+
+    @Override
+    public long growth() {
+        return growth;
+    }
+
+    public Command command() {
         return command;
     }
 

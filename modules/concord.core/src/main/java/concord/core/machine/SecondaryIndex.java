@@ -3,20 +3,30 @@ package concord.core.machine;
 import concord.core.Index;
 import concord.core.index.Ordered;
 import concord.core.index.OrderedIndex;
-import concord.core.query.Canonical;
+import concord.core.query.IndexedValues;
 import concord.core.query.Pointer;
+import concord.core.query.Sargable;
 import concord.core.query.Sargable.Span;
 import concord.core.value.StoredKey;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// An index with one posting per key and indexed value, across all retained versions. A lookup at
 /// any available revision finds all matches plus false positives, which the reader filters out.
+///
+/// A document with too many values ([IndexedValues#MAX_BYTES]) has only one posting, which makes it
+/// a candidate of every lookup. A unique index needs all values, and refuses such a document.
 final class SecondaryIndex {
 
     /// Records that a key has, or had, a value.
@@ -34,14 +44,22 @@ final class SecondaryIndex {
             this.since = since;
         }
 
+        /// Apply thread only.
+        boolean isOfNewest() {
+            return since == chain.head().since();
+        }
+
         @Override
         public byte[] order() {
             return order;
         }
     }
 
-    /// The estimated memory overhead per posting.
-    private static final int POSTING_BYTES = 64;
+    /// The estimated memory of an index without postings.
+    static final int OWN_BYTES = 1_024;
+
+    /// A lookup reads a shorter document again for each of its postings, and need not remember it.
+    private static final int REREAD_BYTES = 1_024;
 
     final Index definition;
     final Pointer pointer;
@@ -82,125 +100,169 @@ final class SecondaryIndex {
         built = key;
     }
 
-    /// Returns the indexed values of a version.
-    List<byte[]> values(Version version) {
+    /// Returns the [IndexedValues] of a version.
+    List<byte[]> values(Chain chain, Version version) {
+        return values(chain, version, IndexedValues.MAX_BYTES);
+    }
+
+    private List<byte[]> values(Chain chain, Version version, long maxBytes) {
         return version.value == null || !version.value.isJson()
                 ? List.of()
-                : Canonical.indexed(version.value.array(), pointer);
+                : IndexedValues.of(version.value.array(), pointer, chain.order().length, maxBytes);
+    }
+
+    /// The values that get postings. A unique index may hold a document with too many from before
+    /// command format 6.
+    List<byte[]> posted(Chain chain, Version version, List<byte[]> values) {
+        return definition.unique() && IndexedValues.areTooMany(values)
+                ? values(chain, version, Long.MAX_VALUE)
+                : values;
     }
 
     /// @param values the indexed values of the version
     void add(Chain chain, Version version, List<byte[]> values) {
-        for (byte[] value : values) {
+        long added = 0;
+        for (byte[] value : posted(chain, version, values)) {
             byte[] order = posting(value, chain);
             Posting known = postings.get(order);
             if (known == null) {
                 postings.insert(new Posting(order, chain, version.since()));
-                heldBytes += POSTING_BYTES + order.length;
+                added += IndexedValues.postingBytes(value, chain.order().length);
             } else {
                 known.since = Math.max(known.since, version.since());
             }
         }
+        heldBytes += added;
     }
 
     /// Adds all versions of a key.
     void addAll(Chain chain) {
         for (Version it = chain.head(); it != null; it = it.older) {
-            add(chain, it, values(it));
+            add(chain, it, values(chain, it));
         }
     }
 
     /// Removes the postings of a reclaimed version, unless `oldest` or a newer version has the same
     /// value. It avoids scanning the retained versions, of which a hot key has many.
-    void forget(Chain chain, List<byte[]> values, Version oldest) {
-        for (byte[] value : values) {
+    void forget(Chain chain, Version gone, List<byte[]> values, Version oldest) {
+        for (byte[] value : posted(chain, gone, values)) {
             byte[] order = posting(value, chain);
             Posting posting = postings.get(order);
             if (posting != null && posting.since < oldest.since()) {
                 postings.remove(order);
-                heldBytes -= POSTING_BYTES + order.length;
+                heldBytes -= IndexedValues.postingBytes(value, chain.order().length);
             }
         }
     }
 
-    private boolean has(Version version, byte[] value) {
-        return values(version).stream().anyMatch(it -> Arrays.equals(it, value));
+    /// Returns the posting that places a version in the results of a span: that of its lowest value
+    /// in the span, or null if it has none.
+    private byte @Nullable [] place(Chain chain, @Nullable Version version, Span span) {
+        if (version == null || version.value == null || !version.value.isJson()) {
+            return null;
+        }
+        List<byte[]> lowest = new ArrayList<>(1);
+        IndexedValues.each(
+                version.value.array(),
+                pointer,
+                value -> {
+                    if (span.contains(value)
+                            && (lowest.isEmpty()
+                                    || Arrays.compareUnsigned(value, lowest.getFirst()) < 0)) {
+                        lowest.clear();
+                        lowest.add(value);
+                    }
+                });
+        return lowest.isEmpty() ? null : posting(lowest.getFirst(), chain);
     }
 
-    /// Whether a version has a value within a span.
-    boolean has(Version version, Span span) {
-        return values(version).stream().anyMatch(span::contains);
-    }
-
-    /// Returns a version's lowest value within a span, or null. It determines the key's position in
-    /// the results.
-    byte @Nullable [] first(Version version, Span span) {
-        return values(version).stream()
-                .filter(span::contains)
-                .min(Arrays::compareUnsigned)
-                .orElse(null);
+    /// Searches keys for values in a span without the postings, and returns those that have one by
+    /// their place in the results.
+    NavigableMap<byte[], Chain> search(
+            Iterator<Chain> chains, Span span, Function<Chain, @Nullable Version> shown) {
+        NavigableMap<byte[], Chain> hits = new TreeMap<>(Arrays::compareUnsigned);
+        chains.forEachRemaining(chain -> {
+            byte[] place = place(chain, shown.apply(chain), span);
+            if (place != null) {
+                hits.put(place, chain);
+            }
+        });
+        return hits;
     }
 
     /// Returns the distinct keys with a value in a span, ordered by value and then by key.
     ///
     /// @param shown selects the visible version of a key, if any
     Iterator<Chain> chains(Span span, Function<Chain, @Nullable Version> shown) {
-        Iterator<Posting> all = postings.ascending(span.from());
+        Set<Chain> searched = new HashSet<>();
+        within(Sargable.tooMany()).forEachRemaining(posting -> searched.add(posting.chain));
+        // Keys whose place is known, and at or after the next posting.
+        NavigableMap<byte[], Chain> placed = search(searched.iterator(), span, shown);
+        Lookahead<Posting> all = within(span);
         return new Lookahead<>(() -> {
-            while (all.hasNext()) {
+            while (all.hasNext()
+                    && (placed.isEmpty()
+                            || Arrays.compareUnsigned(all.peek().order, placed.firstKey()) < 0)) {
                 Posting posting = all.next();
-                if (!span.reaches(posting.order)) {
-                    return null;
+                Chain chain = posting.chain;
+                Version version = searched.contains(chain) ? null : shown.apply(chain);
+                // A large document is read once, however many postings it has.
+                boolean once = version != null && version.valueLength() > REREAD_BYTES;
+                if (once) {
+                    searched.add(chain);
                 }
-                Version version = shown.apply(posting.chain);
-                byte[] first = version == null ? null : first(version, span);
-                if (first != null && isOf(posting, first)) {
-                    return posting.chain;
+                byte[] place = place(chain, version, span);
+                if (place != null && (once || Arrays.equals(place, posting.order))) {
+                    placed.put(place, chain);
                 }
             }
-            return null;
+            return placed.isEmpty() ? null : placed.pollFirstEntry().getValue();
         });
     }
 
-    private static boolean isOf(Posting posting, byte[] value) {
-        int length = posting.order.length - posting.chain.order().length;
-        return Arrays.equals(posting.order, 0, length, value, 0, value.length);
+    private Lookahead<Posting> within(Span span) {
+        Iterator<Posting> all = postings.ascending(span.from());
+        return new Lookahead<>(() -> {
+            Posting next = all.hasNext() ? all.next() : null;
+            return next != null && span.reaches(next.order) ? next : null;
+        });
     }
 
-    /// The keys that may have a value within a span, in the order of values, then keys.
-    Set<Chain> candidates(Span span) {
+    /// The keys that may have a value within one of some spans.
+    ///
+    /// @param newestOnly whether to leave out the postings of older versions, which members reclaim
+    ///   at different times; on the apply thread only
+    Set<Chain> candidates(List<Span> spans, boolean newestOnly) {
+        Set<Span> distinct =
+                new TreeSet<>(Comparator.comparing(Span::from, Arrays::compareUnsigned));
+        distinct.addAll(spans);
+        distinct.add(Sargable.tooMany());
         Set<Chain> found = new LinkedHashSet<>();
-        Iterator<Posting> all = postings.ascending(span.from());
-        while (all.hasNext()) {
-            Posting posting = all.next();
-            if (!span.reaches(posting.order)) {
-                break;
-            }
-            found.add(posting.chain);
+        for (Span span : distinct) {
+            within(span)
+                    .forEachRemaining(posting -> {
+                        if (!newestOnly || posting.isOfNewest()) {
+                            found.add(posting.chain);
+                        }
+                    });
         }
         return found;
     }
 
-    /// Another key that has a value now, or null.
+    /// Another key whose committed version has a value now, or null.
     @Nullable Chain owner(byte[] value, Chain besides, long time) {
-        Iterator<Posting> all = postings.ascending(value);
+        Iterator<Posting> all = within(Sargable.equalTo(value));
         while (all.hasNext()) {
             Posting posting = all.next();
-            byte[] order = posting.order;
-            if (order.length < value.length
-                    || !Arrays.equals(order, 0, value.length, value, 0, value.length)) {
-                return null;
-            }
             Chain chain = posting.chain;
-            Version head = chain.head();
-            if (chain != besides && head.isAliveAt(time) && has(head, value)) {
+            if (chain != besides && posting.isOfNewest() && chain.head().isAliveAt(time)) {
                 return chain;
             }
         }
         return null;
     }
 
-    static byte[] posting(byte[] value, Chain chain) {
+    private static byte[] posting(byte[] value, Chain chain) {
         byte[] key = chain.order();
         byte[] posting = Arrays.copyOf(value, value.length + key.length);
         System.arraycopy(key, 0, posting, value.length, key.length);

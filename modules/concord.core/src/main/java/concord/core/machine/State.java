@@ -1,6 +1,7 @@
 package concord.core.machine;
 
 import concord.core.ConcordException;
+import concord.core.query.Work;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.spi.Machine;
@@ -11,8 +12,13 @@ import java.util.List;
 /// All of the replicated state, replaced as a whole by a restore.
 final class State {
 
+    private static final int BOUNDED_FORMAT = 6;
+
     /// The newest command format applied, which determines the snapshot format.
     int format = Machine.FIRST_FORMAT;
+
+    /// What is left of the limit of the command in progress.
+    final Work work = Work.unlimited();
 
     final Progress progress = new Progress();
     final IndexSet indexes = new IndexSet();
@@ -34,6 +40,16 @@ final class State {
 
     /// The state to continue with: this one, or the result of a restore.
     State successor = this;
+
+    /// Whether the bounds of command format 6 apply. Earlier entries are applied as they were.
+    boolean isBounded() {
+        return format >= BOUNDED_FORMAT;
+    }
+
+    /// The limit of a read; on any thread.
+    Work readWork() {
+        return Work.ofRead(entries.keys(), entries.bytes());
+    }
 
     /// Returns the sections in snapshot order.
     List<SnapshotSection> parts() {

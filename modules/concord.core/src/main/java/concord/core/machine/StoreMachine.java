@@ -7,6 +7,7 @@ import concord.core.Index;
 import concord.core.Key;
 import concord.core.Lease;
 import concord.core.command.Codec;
+import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.spi.Image;
@@ -187,6 +188,13 @@ public final class StoreMachine implements Machine {
     /// The attributes; thread-safe. Each change replaces the table.
     public AttributeTable attributes() {
         return published.state.attributes.table();
+    }
+
+    /// Estimates the memory that a command will add beyond its own bytes; on any thread.
+    ///
+    /// @throws ConcordException.ConditionFailed if a unique index cannot hold one of its values
+    public long growth(Command command) {
+        return Growth.of(command, published.state);
     }
 
     /// The counters; on any thread.

@@ -1,5 +1,6 @@
 package concord.core.machine;
 
+import concord.core.CountedPage;
 import concord.core.CountedRange;
 import concord.core.DeleteRange;
 import concord.core.DeletedRange;
@@ -14,6 +15,7 @@ import concord.core.Result;
 import concord.core.Txn;
 import concord.core.command.Command;
 import concord.core.command.Reply;
+import concord.core.query.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +56,7 @@ final class TxnInterpreter {
 
     private Reply transact(Txn txn) {
         endExpiredLeases(txn);
-        Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time());
+        Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time(), state.work);
         List<Operation> steps = branch.steps();
         List<Chain> written = new ArrayList<>();
         for (Operation step : steps) {
@@ -120,7 +122,11 @@ final class TxnInterpreter {
                 yield got;
             }
             case Range range -> scan(range).page(state.progress.revision(), room::take);
-            case CountedRange(Range range) -> scan(range).counted(writer.next(), room::take);
+            case CountedRange(Range range) -> {
+                CountedPage page = scan(range).counted(writer.next(), room::take);
+                state.work.spend(Work.KEY_UNITS * page.count());
+                yield page;
+            }
             case Txn _ -> throw new IllegalArgumentException("a transaction is not a single step");
         };
     }
@@ -138,10 +144,14 @@ final class TxnInterpreter {
     private List<Chain> alive(Range range) {
         List<Chain> chains = new ArrayList<>();
         scan(range).chains().forEachRemaining(chains::add);
+        state.work.spend((long) Work.KEY_UNITS * chains.size());
         return chains;
     }
 
     private Scan scan(Range range) {
+        if (range.onlyKey().isEmpty()) {
+            state.work.spend(writer.pending()); // it may pass all keys that were just deleted
+        }
         long revision = range.revision().orElse(LATEST);
         long time =
                 revision < state.progress.revision()

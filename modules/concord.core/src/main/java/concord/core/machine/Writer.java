@@ -98,10 +98,26 @@ final class Writer {
         count++;
     }
 
+    /// The number of keys with pending writes.
+    int pending() {
+        return count;
+    }
+
+    /// The work to index the pending writes: a pass over each value for each indexed field that
+    /// lies within another. The first pass is bounded by the size of the request or of the store.
+    long indexingCost() {
+        long bytes = 0;
+        for (int i = 0; indexes.passes() > 1 && i < count; i++) {
+            bytes += chains[i].head().valueLength();
+        }
+        return bytes * (indexes.passes() - 1);
+    }
+
     /// Describes a uniqueness violation in the pending writes, or returns null.
-    @Nullable String violation() {
+    @Nullable String violation(boolean bounded) {
         return indexes.hasUnique()
-                ? indexes.violation(Arrays.asList(chains).subList(0, count), progress.time())
+                ? indexes.violation(
+                        Arrays.asList(chains).subList(0, count), progress.time(), bounded)
                 : null;
     }
 
@@ -191,6 +207,7 @@ final class Writer {
 
     /// Records the newest revision visible to readers.
     void published(long revision) {
+        assert count == 0 : "readers see whole revisions only";
         published = revision;
     }
 

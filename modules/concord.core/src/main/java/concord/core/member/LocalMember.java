@@ -24,6 +24,7 @@ import concord.core.observe.ObservingHandler;
 import concord.core.request.Context;
 import concord.core.request.Handler;
 import concord.core.spi.Arrival;
+import concord.core.spi.Background;
 import concord.core.spi.Engine;
 import concord.core.spi.MemoryBounds;
 import concord.core.spi.Observer;
@@ -93,12 +94,13 @@ public final class LocalMember implements AutoCloseable {
         this.machine = new StoreMachine();
         this.engine = engineMaker.open(settings, machine, observers);
         this.ticker = new Ticker(machine, engine, settings);
-        this.watches = new WatchDispatcher(machine);
+        this.watches = new WatchDispatcher(machine, new Background(engine::stop));
+        observers.onFailure(watches::fail);
         this.compressor = new Compressor(settings);
         this.context = Context.of(settings);
         FullStoreLog full = new FullStoreLog(this::memory, System.getLogger("concord"));
         machine.onApplied(full::applied);
-        Calls calls = new Calls(engine, settings).telling(full::refused);
+        Calls calls = new Calls(engine, machine, settings).telling(full::refused);
         LocalBackups backups =
                 new LocalBackups(
                         calls,
@@ -234,6 +236,7 @@ public final class LocalMember implements AutoCloseable {
     public Status status() {
         Engine.EngineStatus raft = engine.status();
         StoreMachine.Counts counts = machine.counts();
+        Optional<String> problem = raft.problem().or(observers::problem);
         return new Status(
                 settings.get(Settings.NODE_ID),
                 raft.role(),
@@ -241,8 +244,8 @@ public final class LocalMember implements AutoCloseable {
                 raft.term(),
                 raft.commitIndex(),
                 raft.appliedIndex(),
-                raft.problem().isEmpty(),
-                raft.problem(),
+                problem.isEmpty(),
+                problem,
                 counts.revision(),
                 counts.keys(),
                 counts.bytes());

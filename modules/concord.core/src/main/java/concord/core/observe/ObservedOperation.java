@@ -1,12 +1,16 @@
 package concord.core.observe;
 
+import concord.core.CountedPage;
 import concord.core.Deleted;
 import concord.core.DeletedRange;
 import concord.core.ErrorCode;
+import concord.core.Got;
 import concord.core.Lease;
 import concord.core.Mutation;
 import concord.core.Outcome;
+import concord.core.Page;
 import concord.core.Restored;
+import concord.core.Result;
 import concord.core.TxnResult;
 import concord.core.auth.IssuedToken;
 import concord.core.request.Changed;
@@ -118,11 +122,12 @@ final class ObservedOperation {
         long newest = 0;
         for (Object result : results) {
             long revision =
-                    switch (result) {
+                    switch (result instanceof Result known ? known : null) {
                         case Mutation.Effect effect -> effect.revision();
                         case DeletedRange deleted -> deleted.revision();
                         case TxnResult nested -> nested.revision();
-                        default -> 0;
+                        case Got _, Page _, CountedPage _ -> 0;
+                        case null -> 0; // another kind of list
                     };
             newest = Math.max(newest, revision);
         }

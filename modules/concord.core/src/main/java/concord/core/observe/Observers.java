@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// All observers of a member as one.
 public final class Observers implements Observer {
@@ -21,6 +23,7 @@ public final class Observers implements Observer {
     private final Optional<Operations> operations;
     private final RequestObserver requests;
     private final List<OperatorPage> pages;
+    private final CompletableFuture<String> failure = new CompletableFuture<>();
 
     /// @param all the observers, in the order in which they are called
     public Observers(List<Observer> all) {
@@ -76,6 +79,19 @@ public final class Observers implements Observer {
     @Override
     public void on(Event event) {
         all.forEach(observer -> observer.on(event));
+        if (event instanceof Event.Failed failed) {
+            failure.complete(failed.reason());
+        }
+    }
+
+    /// Calls a listener with the reason when the member has stopped by itself.
+    public void onFailure(Consumer<String> listener) {
+        var _ = failure.thenAcceptAsync(listener, Thread.ofPlatform().daemon()::start);
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return all.stream().flatMap(observer -> observer.problem().stream()).findFirst();
     }
 
     @Override

@@ -3,18 +3,16 @@ package concord.core.query;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import concord.core.value.Json;
+import concord.core.value.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A canonical binary encoding of JSON values, used by comparisons, conditions and indexes. Equal
@@ -22,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An encoding starts with a type tag and is prefix-free, so other data can follow it. Numbers are
 /// exact (sign, decimal exponent, digits), except that exponents are clamped to 10^18. Strings are
-/// UTF-8, which preserves code point order.
+/// UTF-8, which preserves code point order. Arrays and objects are only tested for equality, so a
+/// long one is encoded as its SHA-256, which keeps time and memory in proportion to the document.
+///
+/// Release 0.1.0 could store a value that is marked as JSON and is not. It has no fields here.
 public final class Canonical {
 
     static final byte NULL = 1;
@@ -33,6 +34,8 @@ public final class Canonical {
     static final byte ARRAY = 6;
     static final byte OBJECT = 7;
 
+    private static final byte MALFORMED = 0;
+    private static final byte DIGEST = 8;
     private static final byte END = 0;
     private static final byte NEGATIVE = 1;
     private static final byte ZERO = 2;
@@ -46,130 +49,108 @@ public final class Canonical {
     /// The encoding of a JSON text.
     public static byte[] of(byte[] json) {
         try (JsonParser parser = Json.reader(json)) {
-            return encode(parser);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return encode(json, parser);
+        } catch (IOException malformed) {
+            return ByteBuffer.allocate(1 + json.length).put(MALFORMED).put(json).array();
         }
     }
 
-    /// The encoding of the value at a pointer, or null where there is none.
-    static byte @Nullable [] at(byte[] json, Pointer pointer) {
-        try (JsonParser parser = pointer.seek(json)) {
-            return parser == null ? null : encode(parser);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /// Returns the values to index for a field: the value itself, the distinct elements of an
-    /// array, or nothing if it is absent or null.
-    public static List<byte[]> indexed(byte[] json, Pointer pointer) {
-        try (JsonParser parser = pointer.seek(json)) {
-            return parser == null ? List.of() : indexed(parser);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /// Consumes the parser's current value and returns the values to index.
-    static List<byte[]> indexed(JsonParser parser) throws IOException {
+    /// Consumes the value at which a parser of `json` stands, and returns its encoding.
+    static byte[] encode(byte[] json, JsonParser parser) throws IOException {
         return switch (parser.currentToken()) {
-            case START_ARRAY -> elements(parser);
-            case VALUE_NULL -> List.of();
-            default -> List.of(encode(parser));
+            case VALUE_NULL -> new byte[] {NULL};
+            case VALUE_FALSE -> new byte[] {FALSE};
+            case VALUE_TRUE -> new byte[] {TRUE};
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
+                var out = new ByteArrayOutputStream();
+                writeNumber(parser.getText(), out);
+                yield out.toByteArray();
+            }
+            case VALUE_STRING -> text(Texts.current(json, parser));
+            case START_ARRAY -> {
+                Composite array = new Composite(ARRAY);
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    array.add(encode(json, parser));
+                }
+                yield array.end();
+            }
+            case START_OBJECT -> object(json, parser);
+            default -> throw new IllegalStateException("not a value: " + parser.currentToken());
         };
     }
 
-    private static List<byte[]> elements(JsonParser parser) throws IOException {
-        Set<ByteBuffer> distinct = new LinkedHashSet<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            byte[] element = encode(parser);
-            if (element[0] != NULL) {
-                distinct.add(ByteBuffer.wrap(element));
-            }
-        }
-        return distinct.stream().map(ByteBuffer::array).toList();
-    }
-
-    /// The elements of the array at a pointer, or null where there is no array.
-    static @Nullable List<byte[]> arrayAt(byte[] json, Pointer pointer) {
-        try (JsonParser parser = pointer.seek(json)) {
-            if (parser == null || parser.currentToken() != JsonToken.START_ARRAY) {
-                return null;
-            }
-            List<byte[]> elements = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                elements.add(encode(parser));
-            }
-            return elements;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static byte[] encode(JsonParser parser) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream(32);
-        write(parser, out);
-        return out.toByteArray();
-    }
-
-    private static void write(JsonParser parser, ByteArrayOutputStream out) throws IOException {
-        switch (parser.currentToken()) {
-            case VALUE_NULL -> out.write(NULL);
-            case VALUE_FALSE -> out.write(FALSE);
-            case VALUE_TRUE -> out.write(TRUE);
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> writeNumber(parser.getText(), out);
-            case VALUE_STRING -> writeText(parser.getText(), out);
-            case START_ARRAY -> {
-                out.write(ARRAY);
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    write(parser, out);
-                }
-                out.write(END);
-            }
-            case START_OBJECT -> writeObject(parser, out);
-            default -> throw new IllegalStateException("not a value: " + parser.currentToken());
-        }
-    }
-
-    private static void writeObject(JsonParser parser, ByteArrayOutputStream out)
-            throws IOException {
+    private static byte[] object(byte[] json, JsonParser parser) throws IOException {
         List<byte[]> fields = new ArrayList<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            ByteArrayOutputStream field = new ByteArrayOutputStream();
-            writeText(parser.currentName(), field);
+            Composite field = new Composite(ARRAY);
+            field.add(text(parser.currentName().getBytes(StandardCharsets.UTF_8)));
             parser.nextToken();
-            write(parser, field);
-            fields.add(field.toByteArray());
+            field.add(encode(json, parser));
+            fields.add(field.end());
         }
-        fields.sort(Comparator.comparing(field -> field, Arrays::compareUnsigned));
-        out.write(OBJECT);
-        fields.forEach(out::writeBytes);
-        out.write(END);
+        fields.sort(Arrays::compareUnsigned);
+        Composite object = new Composite(OBJECT);
+        fields.forEach(object::add);
+        return object.end();
     }
 
-    private static void writeText(String text, ByteArrayOutputStream out) {
-        out.write(TEXT);
-        writeContent(text, out);
-        out.write(0);
-        out.write(TEXT_END);
-    }
+    /// A sequence of encodings: as it is if short, and otherwise its digest.
+    private static final class Composite {
+        private static final int SHORT_BYTES = 256;
 
-    private static void writeContent(String text, ByteArrayOutputStream out) {
-        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-            out.write(b);
-            if (b == 0) {
-                out.write(ESCAPED);
+        private final byte tag;
+        private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+        private @Nullable MessageDigest digest;
+
+        Composite(byte tag) {
+            this.tag = tag;
+            parts.write(tag);
+        }
+
+        void add(byte[] part) {
+            if (digest == null && parts.size() + part.length > SHORT_BYTES) {
+                digest = Sha256.digest();
+                digest.update(parts.toByteArray());
+            }
+            if (digest == null) {
+                parts.writeBytes(part);
+            } else {
+                digest.update(part);
             }
         }
+
+        byte[] end() {
+            if (digest == null) {
+                parts.write(END);
+                return parts.toByteArray();
+            }
+            byte[] hash = digest.digest();
+            return ByteBuffer.allocate(2 + hash.length).put(tag).put(DIGEST).put(hash).array();
+        }
+    }
+
+    private static byte[] text(byte[] utf8) {
+        int zeros = 0;
+        for (byte b : utf8) {
+            zeros += b == 0 ? 1 : 0;
+        }
+        byte[] encoded = new byte[utf8.length + zeros + 3];
+        int at = 0;
+        encoded[at++] = TEXT;
+        for (byte b : utf8) {
+            encoded[at++] = b;
+            if (b == 0) {
+                encoded[at++] = ESCAPED;
+            }
+        }
+        encoded[at + 1] = TEXT_END; // after a zero
+        return encoded;
     }
 
     /// Returns the encoded prefix shared by all strings that start with `text`.
     static byte[] beginning(String text) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(TEXT);
-        writeContent(text, out);
-        return out.toByteArray();
+        byte[] whole = text(text.getBytes(StandardCharsets.UTF_8));
+        return Arrays.copyOf(whole, whole.length - 2);
     }
 
     /// A number as 0.DIGITS times a power of ten, without zeros at either end of the digits.
@@ -212,7 +193,7 @@ public final class Canonical {
 
     /// Returns whether two encodings are comparable, meaning scalars of the same type.
     static boolean areOrdered(byte[] one, byte[] other) {
-        return type(one) == type(other) && type(one) != ARRAY && type(one) != OBJECT;
+        return type(one) == type(other) && type(one) >= NULL && type(one) <= TEXT;
     }
 
     /// Returns the type tag, treating both booleans as one type.

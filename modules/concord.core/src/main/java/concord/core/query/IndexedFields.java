@@ -4,18 +4,23 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import concord.core.value.Json;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Extracts the fields of several indexes in one pass over a document, using a trie of their
 /// pointers. Branches absent from the document cost nothing.
 public final class IndexedFields {
 
-    private final int count;
+    private final List<Pointer> pointers;
     private final Node root = new Node();
 
     /// A node of the trie.
@@ -42,8 +47,8 @@ public final class IndexedFields {
 
     /// The fields at some pointers.
     public IndexedFields(List<Pointer> pointers) {
-        this.count = pointers.size();
-        for (int i = 0; i < count; i++) {
+        this.pointers = List.copyOf(pointers);
+        for (int i = 0; i < pointers.size(); i++) {
             Node node = root;
             for (String token : pointers.get(i).tokens()) {
                 node = node.next(token);
@@ -52,70 +57,108 @@ public final class IndexedFields {
         }
     }
 
-    /// Returns the result of [Canonical#indexed] for each pointer, in order.
-    public List<List<byte[]>> of(byte[] json) {
+    /// How often a byte of a document is read at most: once, and again for each indexed field that
+    /// lies within another.
+    public int passes() {
+        int most = 0;
+        for (Pointer pointer : pointers) {
+            Node node = root;
+            int passes = node.ends.isEmpty() ? 0 : 1;
+            for (String token : pointer.tokens()) {
+                node = Objects.requireNonNull(node.fields.get(token));
+                passes += node.ends.isEmpty() ? 0 : 1;
+            }
+            most = Math.max(most, passes);
+        }
+        return most;
+    }
+
+    /// Returns the [IndexedValues] for each pointer, in order.
+    public List<List<byte[]>> of(byte[] json, int keyBytes) {
         List<List<byte[]>> found = none();
-        try (JsonParser parser = Json.reader(json)) {
-            find(root, json, parser, found);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        try {
+            each(json, keyBytes, (values, i) -> found.set(i, values));
+        } catch (IOException malformed) { // as each index finds it when it is built alone
+            for (int i = 0; i < found.size(); i++) {
+                found.set(
+                        i,
+                        IndexedValues.of(json, pointers.get(i), keyBytes, IndexedValues.MAX_BYTES));
+            }
         }
         return found;
     }
 
+    /// Hands out the values of one field at a time, with the position of its pointer.
+    ///
+    /// @throws IOException if the document is malformed
+    public void each(byte[] json, int keyBytes, ObjIntConsumer<List<byte[]>> found)
+            throws IOException {
+        try (JsonParser parser = Json.reader(json)) {
+            new Pass(json, parser, keyBytes, found).find(root);
+        }
+    }
+
     /// Returns an empty result for each pointer.
     public List<List<byte[]>> none() {
-        List<List<byte[]>> none = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            none.add(List.of());
-        }
-        return none;
+        return new ArrayList<>(Collections.nCopies(pointers.size(), List.of()));
     }
 
-    /// Consumes the parser's current value.
-    private static void find(Node node, byte[] json, JsonParser parser, List<List<byte[]>> found)
-            throws IOException {
-        if (node.ends.isEmpty()) {
-            descend(node, json, parser, found);
-            return;
+    private static final class Pass {
+        private final byte[] json;
+        private final JsonParser parser;
+        private final int keyBytes;
+        private final ObjIntConsumer<List<byte[]>> found;
+
+        /// Of two fields with one name, a pointer refers to the first.
+        private final Set<Node> seen = new HashSet<>();
+
+        Pass(byte[] json, JsonParser parser, int keyBytes, ObjIntConsumer<List<byte[]>> found) {
+            this.json = json;
+            this.parser = parser;
+            this.keyBytes = keyBytes;
+            this.found = found;
         }
-        List<byte[]> values;
-        if (node.fields.isEmpty() || !parser.currentToken().isStructStart()) {
-            values = Canonical.indexed(parser);
-        } else { // both the value and a nested field are indexed
+
+        /// Consumes the parser's current value.
+        void find(@Nullable Node node) throws IOException {
+            if (node == null || !seen.add(node)) {
+                parser.skipChildren();
+            } else if (node.ends.isEmpty()) {
+                descend(node);
+            } else {
+                List<byte[]> values = values(node);
+                node.ends.forEach(i -> found.accept(values, i));
+            }
+        }
+
+        private List<byte[]> values(Node node) throws IOException {
+            if (node.fields.isEmpty() || !parser.currentToken().isStructStart()) {
+                return IndexedValues.of(json, parser, keyBytes);
+            }
+            // Both the value and a nested field are indexed.
             int start = (int) parser.currentTokenLocation().getByteOffset();
-            descend(node, json, parser, found);
-            int end = (int) parser.currentLocation().getByteOffset();
-            try (JsonParser whole = Json.reader(Arrays.copyOfRange(json, start, end))) {
-                values = Canonical.indexed(whole);
+            descend(node);
+            byte[] part =
+                    Arrays.copyOfRange(json, start, (int) parser.currentLocation().getByteOffset());
+            try (JsonParser whole = Json.reader(part)) {
+                return IndexedValues.of(part, whole, keyBytes);
             }
         }
-        node.ends.forEach(i -> found.set(i, values));
-    }
 
-    private static void descend(Node node, byte[] json, JsonParser parser, List<List<byte[]>> found)
-            throws IOException {
-        if (parser.currentToken() == JsonToken.START_OBJECT && !node.fields.isEmpty()) {
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                Node next = node.fields.get(parser.currentName());
-                parser.nextToken();
-                if (next != null) {
-                    find(next, json, parser, found);
-                } else {
-                    parser.skipChildren();
+        private void descend(Node node) throws IOException {
+            if (parser.currentToken() == JsonToken.START_OBJECT && !node.fields.isEmpty()) {
+                while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                    Node next = node.fields.get(parser.currentName());
+                    parser.nextToken();
+                    find(next);
                 }
-            }
-        } else if (parser.currentToken() == JsonToken.START_ARRAY && !node.elements.isEmpty()) {
-            for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
-                Node next = node.elements.get(i);
-                if (next != null) {
-                    find(next, json, parser, found);
-                } else {
-                    parser.skipChildren();
+            } else if (parser.currentToken() == JsonToken.START_ARRAY && !node.elements.isEmpty()) {
+                for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
+                    find(node.elements.get(i));
                 }
+            } else {
+                parser.skipChildren();
             }
-        } else {
-            parser.skipChildren();
         }
     }
 }

@@ -1,8 +1,5 @@
 package concord.core.query;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
-import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Query;
 import concord.core.Range;
@@ -11,23 +8,31 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The key filters of a query: a range to scan and the tests to apply within it.
 public final class KeyFilter {
 
-    private static final int PATTERN_MAX_CHARS = 1_024;
-
     private final Range range;
     private final byte @Nullable [] suffix;
     private final @Nullable String contains;
-    private final @Nullable Pattern pattern;
+    private final @Nullable KeyPattern pattern;
 
     private KeyFilter(Query query) {
         this.range = range(query);
         this.suffix = query.suffix().map(it -> it.getBytes(StandardCharsets.UTF_8)).orElse(null);
         this.contains = query.contains().orElse(null);
-        this.pattern = query.pattern().map(KeyFilter::compile).orElse(null);
+        this.pattern = query.pattern().map(KeyPattern::ofAnySize).orElse(null);
+    }
+
+    /// Refuses a query that is too large for a request. The log may hold larger ones.
+    public static void requireSize(Query query) {
+        query.pattern().ifPresent(KeyPattern::requireSize);
+        PredicateSize.require(
+                query.where().map(it -> PredicateSize.of(it).bytes()).orElse(0L)
+                        + query.suffix().orElse("").length()
+                        + query.contains().orElse("").length());
     }
 
     /// The filter of a query.
@@ -35,24 +40,16 @@ public final class KeyFilter {
         return new KeyFilter(query);
     }
 
-    /// Compiles a pattern that matches in linear time.
-    ///
-    /// @throws ConcordException.InvalidRequest if it is invalid
-    public static Pattern compile(String expression) {
-        if (expression.length() > PATTERN_MAX_CHARS) {
-            throw new ConcordException.InvalidRequest(
-                    "pattern has "
-                            + expression.length()
-                            + " characters; at most "
-                            + PATTERN_MAX_CHARS
-                            + " are allowed");
-        }
-        try {
-            return Pattern.compile(expression);
-        } catch (PatternSyntaxException e) {
-            throw new ConcordException.InvalidRequest(
-                    "pattern is '" + expression + "': " + e.getDescription());
-        }
+    /// Runs a task that calls [#matches] on a stack that is deep enough.
+    public <T> T withStack(Supplier<T> task) {
+        return pattern == null ? task.get() : pattern.withStack(task);
+    }
+
+    /// The most [Work] that [#matches] takes for a key.
+    public long cost(Key key) {
+        long length = key.length();
+        return (contains == null ? 0 : length * Math.min(length, contains.length()) / 8)
+                + (pattern == null ? 0 : pattern.cost(key));
     }
 
     /// Returns the range to scan, with the query's direction and cursor.
@@ -90,13 +87,8 @@ public final class KeyFilter {
         if (suffix != null && !endsWith(StoredKey.of(key).array(), suffix)) {
             return false;
         }
-        if (contains == null && pattern == null) {
-            return true;
-        }
-        String text = key.text().orElse(null);
-        return text != null
-                && (contains == null || text.contains(contains))
-                && (pattern == null || pattern.matcher(text).find());
+        return (contains == null || key.text().filter(it -> it.contains(contains)).isPresent())
+                && (pattern == null || pattern.matches(key));
     }
 
     private static boolean endsWith(byte[] bytes, byte[] end) {

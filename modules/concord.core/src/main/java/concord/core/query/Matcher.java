@@ -1,11 +1,16 @@
 package concord.core.query;
 
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.Comparison;
 import concord.core.Predicate;
 import concord.core.Value;
 import concord.core.value.StoredValue;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A compiled predicate.
@@ -28,10 +33,9 @@ public interface Matcher {
                 yield field(pointer, left -> holds(left, comparison, right));
             }
             case Predicate.In(String pointer, List<Value> values) -> {
-                List<byte[]> rights = values.stream().map(Matcher::encoded).toList();
-                yield field(
-                        pointer,
-                        left -> rights.stream().anyMatch(right -> Arrays.equals(left, right)));
+                Set<byte[]> rights = new TreeSet<>(Arrays::compareUnsigned);
+                values.forEach(value -> rights.add(encoded(value)));
+                yield field(pointer, rights::contains);
             }
             case Predicate.Exists(String pointer) -> field(pointer, _ -> true);
             case Predicate.StartsWith(String pointer, String text) -> {
@@ -91,23 +95,31 @@ public interface Matcher {
     private static Matcher contains(String pointer, Value part) {
         Pointer at = Pointer.of(pointer);
         byte[] wanted = encoded(part);
-        @Nullable String text = part.json().isTextual() ? part.json().textValue() : null;
-        return json -> {
-            List<byte[]> elements = Canonical.arrayAt(json, at);
-            if (elements != null) {
-                return elements.stream().anyMatch(it -> Arrays.equals(it, wanted));
-            }
-            String field = text == null ? null : Texts.at(json, at);
-            return text != null && field != null && field.contains(text);
-        };
+        JsonNode tree = part.json();
+        Texts.@Nullable Search search =
+                tree.isTextual()
+                        ? new Texts.Search(tree.textValue().getBytes(StandardCharsets.UTF_8))
+                        : null;
+        Pointer.Test test =
+                (json, parser) -> {
+                    if (parser.currentToken() == JsonToken.VALUE_STRING) {
+                        return search != null && search.isIn(Texts.current(json, parser));
+                    }
+                    boolean isArray = parser.currentToken() == JsonToken.START_ARRAY;
+                    while (isArray && parser.nextToken() != JsonToken.END_ARRAY) {
+                        if (Arrays.equals(Canonical.encode(json, parser), wanted)) {
+                            return true;
+                        }
+                    }
+                    return false;
+                };
+        return json -> at.has(json, test);
     }
 
     private static Matcher field(String pointer, java.util.function.Predicate<byte[]> test) {
         Pointer at = Pointer.of(pointer);
-        return json -> {
-            byte[] left = Canonical.at(json, at);
-            return left != null && test.test(left);
-        };
+        Pointer.Test encoded = (json, parser) -> test.test(Canonical.encode(json, parser));
+        return json -> at.has(json, encoded);
     }
 
     private static byte[] encoded(Value value) {

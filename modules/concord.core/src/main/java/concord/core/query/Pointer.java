@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import concord.core.ConcordException;
 import concord.core.value.Json;
+import concord.core.value.Utf8;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Pointer {
         if (!text.isEmpty() && text.charAt(0) != '/') {
             throw refused(text, "it has to begin with '/', as in /address/city");
         }
+        var _ = Utf8.of("field", text);
         List<String> tokens = new ArrayList<>();
         if (!text.isEmpty()) {
             for (String token : text.substring(1).split("/", -1)) {
@@ -63,8 +65,23 @@ public final class Pointer {
         return tokens;
     }
 
+    /// A test of the value at which a parser of a document stands.
+    @FunctionalInterface
+    interface Test {
+        boolean holds(byte[] json, JsonParser parser) throws IOException;
+    }
+
+    /// Whether the referenced value is present and passes a test.
+    boolean has(byte[] json, Test test) {
+        try (JsonParser parser = seek(json)) {
+            return parser != null && test.holds(json, parser);
+        } catch (IOException malformed) {
+            return false;
+        }
+    }
+
     /// Returns a parser positioned at the referenced value, or null if it is absent.
-    @Nullable JsonParser seek(byte[] json) throws IOException {
+    private @Nullable JsonParser seek(byte[] json) throws IOException {
         JsonParser parser = Json.reader(json);
         for (String token : tokens) {
             boolean found =

@@ -44,6 +44,13 @@ public final class PredicateJson {
         return 1 + inner.stream().mapToInt(Predicate::depth).max().orElse(0);
     }
 
+    /// Parses the text of a request into a tree, unless it is too long.
+    public static JsonNode tree(String json) {
+        Value text = Value.json(json);
+        PredicateSize.require(text.length());
+        return text.json();
+    }
+
     /// Parses a predicate.
     ///
     /// @param path the location of `tree`, for error messages

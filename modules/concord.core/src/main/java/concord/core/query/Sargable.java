@@ -45,8 +45,17 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
 
     /// The span of one value.
     public static Span equalTo(Value value) {
-        byte[] encoded = encoded(value);
+        return equalTo(encoded(value));
+    }
+
+    /// The span of one encoding.
+    public static Span equalTo(byte[] encoded) {
         return new Span(encoded, after(encoded));
+    }
+
+    /// The span of the documents that have [IndexedValues#tooMany] values.
+    public static Span tooMany() {
+        return equalTo(IndexedValues.tooMany());
     }
 
     /// The span from one value to another, both included; empty where their types differ.

@@ -5,6 +5,7 @@ import concord.core.Index;
 import concord.core.Value;
 import concord.core.spi.OperationKind;
 import concord.core.spi.Subject;
+import concord.core.value.Utf8;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,6 +29,12 @@ public sealed interface IndexRequest<R> extends Request<R> {
 
     /// Drops an index.
     record Drop(String name) implements IndexRequest<Changed> {
+
+        /// Checks the name, which a remote client would send with a `?` for a broken character.
+        public Drop {
+            var _ = Utf8.of("name of the index", name);
+        }
+
         @Override
         public OperationKind kind() {
             return OperationKind.INDEX_DROP;

@@ -1,7 +1,9 @@
 package concord.core.request;
 
+import concord.core.CountedRange;
 import concord.core.DeleteRange;
 import concord.core.Entry;
+import concord.core.Get;
 import concord.core.Key;
 import concord.core.Mutation;
 import concord.core.Operation;
@@ -64,7 +66,7 @@ public sealed interface KeyRequest<R> extends Request<R> {
             return switch (only(txn)) {
                 case Mutation<?> mutation -> OperationKind.of(mutation);
                 case DeleteRange _ -> OperationKind.KV_DELETE_RANGE;
-                default -> OperationKind.KV_TXN;
+                case Get _, Range _, CountedRange _, Txn _ -> OperationKind.KV_TXN;
             };
         }
 

@@ -54,6 +54,12 @@ public interface Engine extends AutoCloseable {
         return Long.MAX_VALUE;
     }
 
+    /// Stops serving for a failure outside the engine, as for one of its own: [#status] and every
+    /// error give the reason, and the observer gets [Event.Failed].
+    default void stop(String reason, Throwable cause) {
+        System.getLogger("concord").log(System.Logger.Level.ERROR, reason, cause);
+    }
+
     /// Returns the current status.
     EngineStatus status();
 

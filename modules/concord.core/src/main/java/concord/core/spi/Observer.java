@@ -35,6 +35,12 @@ public interface Observer extends AutoCloseable {
         return Optional.empty();
     }
 
+    /// Returns why the observer has failed for good, if the member cannot serve without it. The
+    /// member is then not ready.
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
+
     /// Signals that the member is ready and may be queried. Called once, before [Event.Opened].
     default void serving(Concord concord) {
         // most observers need only events

@@ -25,6 +25,11 @@ public interface Proposal {
     /// Writes the encoded change, exactly [#length] bytes.
     void writeTo(ByteBuffer target);
 
+    /// Returns the memory that the proposal adds to the store beyond its [#length], in bytes.
+    default long growth() {
+        return 0;
+    }
+
     /// Returns whether the proposal may grow the store. Other proposals are accepted as long as any
     /// space remains, because they are the way to free space.
     default boolean addsData() {

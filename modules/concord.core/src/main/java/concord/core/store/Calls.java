@@ -3,9 +3,11 @@ package concord.core.store;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
+import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.machine.Pending;
+import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
 import concord.core.request.Permit;
 import concord.core.spi.Engine;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Sends requests through the engine: writes are proposed, reads wait for the read barrier. A
@@ -24,17 +27,26 @@ import org.jspecify.annotations.Nullable;
 /// @param engine replicates the writes
 /// @param limits the limits on their size
 /// @param timer spares blocked callers a timer of their own
+/// @param growth estimates the memory that a command adds beyond its bytes
 /// @param overloaded is told the length of each write that adds data and is refused as overloaded
-public record Calls(Engine engine, Limits limits, SharedTimer timer, IntConsumer overloaded) {
+public record Calls(
+        Engine engine,
+        Limits limits,
+        SharedTimer timer,
+        ToLongFunction<Command> growth,
+        IntConsumer overloaded) {
+
+    /// Longer commands are not decoded for an assertion, which would distort tests of memory.
+    private static final int ASSERTED_BYTES = 1 << 16;
 
     /// Calls through an engine, with the limits of the settings.
-    public Calls(Engine engine, Settings settings) {
-        this(engine, Limits.of(settings, engine), new SharedTimer(), _ -> {});
+    public Calls(Engine engine, StoreMachine machine, Settings settings) {
+        this(engine, Limits.of(settings, engine), new SharedTimer(), machine::growth, _ -> {});
     }
 
     /// The same, with a listener for writes that are refused as overloaded.
     public Calls telling(IntConsumer listener) {
-        return new Calls(engine, limits, timer, listener);
+        return new Calls(engine, limits, timer, growth, listener);
     }
 
     /// Waits until the local state holds all that a read must see.
@@ -98,11 +110,15 @@ public record Calls(Engine engine, Limits limits, SharedTimer timer, IntConsumer
 
     private void propose(Pending<?> pending, long patienceNanos) {
         limits.check(pending);
+        assert pending.length() > ASSERTED_BYTES || Codec.isExact(pending.command())
+                : "the proposer applies what the other members decode";
+        pending.charge(growth.applyAsLong(pending.command()));
         try {
             engine.propose(pending, patienceNanos);
         } catch (ConcordException.Overloaded e) {
             if (pending.addsData()) {
-                overloaded.accept(pending.length());
+                overloaded.accept(
+                        Math.clamp(pending.length() + pending.growth(), 0, Integer.MAX_VALUE));
             }
             throw e;
         }

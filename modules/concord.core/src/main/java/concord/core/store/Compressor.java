@@ -1,13 +1,21 @@
 package concord.core.store;
 
+import concord.core.Amend;
 import concord.core.Compression;
 import concord.core.CompressionStatistics;
+import concord.core.CountedRange;
+import concord.core.Delete;
+import concord.core.DeleteRange;
+import concord.core.Get;
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Put;
+import concord.core.Range;
 import concord.core.Settings;
+import concord.core.Touch;
 import concord.core.Txn;
+import concord.core.Value;
 import concord.core.value.StoredValue;
-import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Deflates values before they are proposed, on the caller's thread, and counts.
@@ -30,19 +38,42 @@ public final class Compressor {
         return new CompressionStatistics(values.sum(), bytesBefore.sum(), bytesAfter.sum());
     }
 
-    Put compressed(Put put) {
-        StoredValue value = StoredValue.of(put.value());
-        if (!isWanted(put.compression(), value)) {
-            return put;
+    /// The mutation as the log holds it, which keeps no choice of compression.
+    Mutation<?> compressed(Mutation<?> mutation) {
+        return switch (mutation) {
+            case Put put
+                    when put.compression() == Compression.AUTO && put.value().length() < minBytes ->
+                    put;
+            case Put put ->
+                    new Put(
+                            put.key(),
+                            compressed(put.value(), put.compression()),
+                            put.lifetime(),
+                            put.condition(),
+                            Compression.AUTO,
+                            put.returnsPrevious());
+            case Amend amend ->
+                    new Amend(
+                            amend.key(),
+                            amend.value().map(it -> compressed(it, Compression.AUTO)),
+                            amend.lifetime(),
+                            amend.returnsPrevious());
+            case Delete _, Touch _ -> mutation;
+        };
+    }
+
+    private Value compressed(Value plain, Compression compression) {
+        StoredValue value = StoredValue.of(plain);
+        if (!isWanted(compression, value)) {
+            return value;
         }
         StoredValue deflated = value.deflated(level);
-        if (deflated.storedLength() == value.storedLength()) {
-            return put;
+        if (deflated.storedLength() < value.storedLength()) {
+            values.increment();
+            bytesBefore.add(value.length());
+            bytesAfter.add(deflated.storedLength());
         }
-        values.increment();
-        bytesBefore.add(value.length());
-        bytesAfter.add(deflated.storedLength());
-        return put.value(deflated);
+        return deflated;
     }
 
     private boolean isWanted(Compression compression, StoredValue value) {
@@ -54,21 +85,25 @@ public final class Compressor {
     }
 
     Txn compressed(Txn txn) {
+        return compressed(txn, txn.idempotencyKey().isPresent());
+    }
+
+    private Txn compressed(Txn txn, boolean once) {
         return new Txn(
                 txn.compares(),
-                compressed(txn.success()),
-                compressed(txn.failure()),
+                txn.success().stream().map(it -> compressed(it, once)).toList(),
+                txn.failure().stream().map(it -> compressed(it, once)).toList(),
                 txn.idempotencyKey());
     }
 
-    private List<Operation> compressed(List<Operation> operations) {
-        return operations.stream()
-                .map(it ->
-                        switch (it) {
-                            case Put put -> compressed(put);
-                            case Txn nested -> compressed(nested);
-                            default -> it;
-                        })
-                .toList();
+    /// @param once whether a retry is recognised by its fingerprint, which is taken of an amend's
+    ///   bytes as they are, and must be the same through every member
+    private Operation compressed(Operation operation, boolean once) {
+        return switch (operation) {
+            case Amend _ when once -> operation;
+            case Mutation<?> mutation -> compressed(mutation);
+            case Txn nested -> compressed(nested, once);
+            case DeleteRange _, Get _, Range _, CountedRange _ -> operation;
+        };
     }
 }

@@ -8,6 +8,7 @@ import concord.core.Settings;
 import concord.core.Txn;
 import concord.core.Value;
 import concord.core.command.Writes;
+import concord.core.query.PredicateSize;
 import concord.core.spi.Engine;
 import concord.core.spi.Proposal;
 import java.util.List;
@@ -19,6 +20,9 @@ import java.util.function.LongSupplier;
 /// @param common the largest value that all members accept
 /// @param batchMax the most operations in a batch
 public record Limits(long own, LongSupplier common, int batchMax) {
+
+    /// Every member decodes all branches of a transaction, also those that are not taken.
+    static final int PARTS_MAX = 300_000;
 
     static Limits of(Settings settings, Engine engine) {
         return new Limits(
@@ -48,24 +52,39 @@ public record Limits(long own, LongSupplier common, int batchMax) {
         }
     }
 
-    void check(Operation operation) {
-        checkValue(Writes.valueBytes(operation));
-        if (operation instanceof Mutation<?> mutation) {
-            check(mutation.condition());
-        }
+    void check(Mutation<?> mutation) {
+        PredicateSize.require(checked(mutation));
+    }
+
+    /// @return the size of its predicate
+    private long checked(Mutation<?> mutation) {
+        checkValue(Writes.valueBytes(mutation));
+        return checked(mutation.condition());
     }
 
     /// A batch is one command: its values together keep to the limit of one, so that the log
     /// carries it.
     void check(Txn txn) {
-        var _ = checked(txn);
+        Size size = checked(txn);
+        PredicateSize.require(size.predicateBytes);
+        if (size.parts > PARTS_MAX) {
+            throw new ConcordException.BatchTooLarge(
+                    "the branches of the transaction have "
+                            + size.parts
+                            + " compares and operations together; at most "
+                            + PARTS_MAX
+                            + " are allowed: split it");
+        }
     }
 
-    /// The most that a transaction does on any path through it and its nested ones.
-    private record Size(int compares, int operations, long bytes) {}
+    /// The most that a transaction does on any path through it and its nested ones, and then what
+    /// all of its branches contain.
+    private record Size(
+            int compares, int operations, long bytes, long parts, long predicateBytes) {}
 
     private Size checked(Txn txn) {
-        txn.compares().forEach(compare -> check(compare.condition()));
+        long predicateBytes =
+                txn.compares().stream().mapToLong(it -> checked(it.condition())).sum();
         Size success = checked(txn.success());
         Size failure = checked(txn.failure());
         int compares = txn.compares().size() + Math.max(success.compares, failure.compares);
@@ -73,22 +92,28 @@ public record Limits(long own, LongSupplier common, int batchMax) {
         return new Size(
                 compares,
                 Math.max(success.operations, failure.operations),
-                Math.max(success.bytes, failure.bytes));
+                Math.max(success.bytes, failure.bytes),
+                txn.compares().size() + success.parts + failure.parts,
+                predicateBytes + success.predicateBytes + failure.predicateBytes);
     }
 
     private Size checked(List<Operation> operations) {
         int compares = 0;
         int count = operations.size();
         long bytes = 0;
+        long parts = operations.size();
+        long predicateBytes = 0;
         for (Operation operation : operations) {
             if (operation instanceof Txn txn) {
                 Size nested = checked(txn);
                 compares += nested.compares;
                 count += nested.operations;
                 bytes += nested.bytes;
-            } else {
-                check(operation);
-                bytes += Writes.valueBytes(operation);
+                parts += nested.parts;
+                predicateBytes += nested.predicateBytes;
+            } else if (operation instanceof Mutation<?> mutation) {
+                predicateBytes += checked(mutation);
+                bytes += Writes.valueBytes(mutation);
             }
         }
         checkCount(count);
@@ -101,7 +126,7 @@ public record Limits(long own, LongSupplier common, int batchMax) {
                             + most
                             + " are allowed (limits.value-max-bytes): split it");
         }
-        return new Size(compares, count, bytes);
+        return new Size(compares, count, bytes, parts, predicateBytes);
     }
 
     void checkCount(int operations) {
@@ -117,14 +142,20 @@ public record Limits(long own, LongSupplier common, int batchMax) {
                         + " bytes allowed in one response: request fewer keys at a time");
     }
 
-    private void check(Condition condition) {
-        if (condition instanceof Condition.Valued(_, Value operand)) {
-            checkValue(operand.length());
-        } else if (condition instanceof Condition.Bytewise(_, Value operand)) {
-            checkValue(operand.length());
-        } else if (condition instanceof Condition.UpTo(_, Condition each)) {
-            check(each);
+    /// @return the size of its predicate
+    private long checked(Condition condition) {
+        switch (condition) {
+            case Condition.Always _, Condition.Exists _, Condition.Numbered _ -> {}
+            case Condition.Valued(_, Value operand) -> checkValue(operand.length());
+            case Condition.Bytewise(_, Value operand) -> checkValue(operand.length());
+            case Condition.UpTo(_, Condition each) -> {
+                return checked(each);
+            }
+            case Condition.Where(var predicate) -> {
+                return PredicateSize.of(predicate).bytes();
+            }
         }
+        return 0;
     }
 
     private void checkValue(int length) {

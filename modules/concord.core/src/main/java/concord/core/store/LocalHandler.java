@@ -33,6 +33,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /// Executes requests on the local member, without access checks.
@@ -45,6 +47,7 @@ public final class LocalHandler implements Handler {
     private final Backups backups;
     private final Optional<AuditTrail> trail;
     private final Supplier<Status> status;
+    private final Lock creating = new ReentrantLock();
 
     /// @param trail the audit trail, if enabled
     /// @param status supplies the member's status
@@ -137,8 +140,7 @@ public final class LocalHandler implements Handler {
 
     private Object answer(IndexRequest<?> request, Context context) {
         return switch (request) {
-            case IndexRequest.Create(Index index) ->
-                    change(new Command.CreateIndex(index), context);
+            case IndexRequest.Create(Index index) -> create(index, context);
             case IndexRequest.Drop(String name) -> change(new Command.DropIndex(name), context);
             case IndexRequest.Get(String name) ->
                     upToDate(context).indexes().stream()
@@ -148,6 +150,18 @@ public final class LocalHandler implements Handler {
             case IndexRequest.LookUp(var name, var from, var to, var revision) ->
                     keys.stream(revision, context, view -> view.cursor(name, from, to));
         };
+    }
+
+    /// A new index is charged for the existing keys and the indexes being built, so this member
+    /// must know them all.
+    private Changed create(Index index, Context context) {
+        creating.lock();
+        try {
+            calls.awaitBarrierToWrite(context);
+            return change(new Command.CreateIndex(index), context);
+        } finally {
+            creating.unlock();
+        }
     }
 
     private Object answer(AccessRequest<?> request, Context context) {

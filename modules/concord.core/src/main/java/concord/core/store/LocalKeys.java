@@ -5,7 +5,6 @@ import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Operation;
-import concord.core.Put;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Result;
@@ -19,6 +18,7 @@ import concord.core.command.Reply;
 import concord.core.machine.ResponseBudget;
 import concord.core.machine.StoreMachine;
 import concord.core.machine.View;
+import concord.core.query.KeyFilter;
 import concord.core.request.Changed;
 import concord.core.request.Context;
 import concord.core.request.KeyRequest;
@@ -89,8 +89,7 @@ final class LocalKeys {
         return switch (write) {
             case KeyRequest.Write<?>(var mutation) -> {
                 limits.check(mutation);
-                yield new Command.Write(
-                        mutation instanceof Put put ? compressor.compressed(put) : mutation);
+                yield new Command.Write(compressor.compressed(mutation));
             }
             case KeyRequest.Execute(var txn) -> {
                 limits.check(txn);
@@ -185,6 +184,7 @@ final class LocalKeys {
                     "a search text is empty, which would delete every key. If that is meant,"
                             + " leave it out");
         }
+        KeyFilter.requireSize(query);
         return calls.write(new Command.DeleteWhere(query), LocalHandler::changed, context);
     }
 

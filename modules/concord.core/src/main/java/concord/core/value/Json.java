@@ -40,9 +40,6 @@ public final class Json {
     /// The maximum number of UTF-8 bytes per `char`.
     private static final int BYTES_PER_CHAR = 3;
 
-    /// A shorter document cannot exceed the limits on names and numbers.
-    private static final int SHORT_BYTES = StreamReadConstraints.DEFAULT_MAX_NUM_LEN;
-
     /// The buffer size for UTF-8 validation.
     private static final int WINDOW_CHARS = 4 << 10;
 
@@ -72,13 +69,13 @@ public final class Json {
                     .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
                     .build();
 
-    /// Parses stored JSON, which is already validated. It has no limits, because the state machine
-    /// must be able to read anything that was ever logged.
+    /// Parses stored JSON, which is already validated. The state machine must be able to read
+    /// anything that was ever logged, so only the depth is limited, which no release has exceeded.
     private static final JsonFactory READER =
             FACTORY.rebuild()
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
-                                    .maxNestingDepth(Integer.MAX_VALUE)
+                                    .maxNestingDepth(MAX_DEPTH)
                                     .maxNameLength(Integer.MAX_VALUE)
                                     .maxNumberLength(Integer.MAX_VALUE)
                                     .maxStringLength(Integer.MAX_VALUE)
@@ -215,22 +212,6 @@ public final class Json {
         }
     }
 
-    /// Rejects output that the parser's limits would not accept.
-    private static byte[] requireReadable(byte[] json) throws JsonProcessingException {
-        try (JsonParser parser = FACTORY.createParser(json)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.FIELD_NAME) {
-                    requireShort(parser.currentName());
-                }
-            }
-            return json;
-        } catch (JsonProcessingException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /// Enforces the name limit in bytes. Jackson counts characters or bytes depending on the
     /// source.
     private static void requireShort(String name) {
@@ -282,7 +263,10 @@ public final class Json {
     public static byte[] write(Object object) {
         try {
             byte[] json = MAPPER.writeValueAsBytes(object);
-            return requireWholePairs(json.length > SHORT_BYTES ? requireReadable(json) : json);
+            // A serializer can write any bytes, and one name twice.
+            return object instanceof String || object instanceof Integer || object instanceof Long
+                    ? requireWholePairs(json)
+                    : minify(json, 0, json.length);
         } catch (JsonProcessingException e) {
             throw new ConcordException.InvalidRequest(
                     "cannot write "

@@ -12,11 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A watcher, implemented as a cursor into the history. Once caught up, it sleeps until the
 /// [WatchDispatcher] wakes it.
 final class Subscription implements SignallingWatcher {
+
+    private static final System.Logger LOG = System.getLogger("concord");
 
     private final WatchDispatcher dispatcher;
     private final StoreMachine machine;
@@ -27,10 +30,14 @@ final class Subscription implements SignallingWatcher {
 
     /// The next revision to read. While the watcher sleeps, no dispatched revision from here on
     /// matches.
-    private long cursor;
+    private volatile long cursor;
 
-    private boolean sleeps;
-    private volatile boolean closed;
+    /// Written under the lock, which a watcher that is awake may hold for long.
+    private volatile boolean sleeps;
+
+    /// Why the watch has ended, or null.
+    private volatile @Nullable Supplier<ConcordException> end;
+
     private volatile Runnable ready = () -> {};
 
     Subscription(WatchDispatcher dispatcher, StoreMachine machine, Watch watch, long first) {
@@ -46,22 +53,27 @@ final class Subscription implements SignallingWatcher {
         ready = listener;
     }
 
-    boolean wants(Key key) {
-        return filter.wants(key);
-    }
-
     /// Returns the number of unread revisions, or 0 while sleeping.
     long lag(long newest) {
-        lock.lock();
+        return sleeps ? 0 : Math.max(0, newest - cursor + 1);
+    }
+
+    /// Wakes the watcher at a revision, unless it is awake, has passed that revision, or does not
+    /// cover the key. A failure ends this watch and no other.
+    ///
+    /// @param key a key that the revision changed, or null to wake it whatever changed
+    void wake(long revision, @Nullable Key key) {
         try {
-            return sleeps ? 0 : Math.max(0, newest - cursor + 1);
-        } finally {
-            lock.unlock();
+            if (sleeps && end == null && (key == null || filter.mayWant(key))) {
+                wake(revision);
+            }
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.log(System.Logger.Level.WARNING, "A watch has failed, and was ended.", e);
+            end(() -> new ConcordException.Internal("the watch has failed: " + e, e));
         }
     }
 
-    /// Wakes the watcher at a revision, unless it is awake or has passed that revision.
-    void wake(long revision) {
+    private void wake(long revision) {
         lock.lock();
         try {
             if (sleeps && revision >= cursor) {
@@ -125,14 +137,16 @@ final class Subscription implements SignallingWatcher {
     /// Reads the history up to the next match or the newest revision.
     private @Nullable Changes read() {
         while (true) {
-            if (closed) {
-                throw WatchDispatcher.closed();
+            Supplier<ConcordException> ended = end;
+            if (ended != null) {
+                throw ended.get();
             }
             if (sleeps || cursor > machine.counts().revision()) {
                 return null;
             }
-            Changes changes = machine.changes(cursor, filter);
-            cursor++;
+            long revision = cursor;
+            Changes changes = machine.changes(revision, filter);
+            cursor = revision + 1;
             if (changes != null) {
                 return changes;
             }
@@ -152,22 +166,31 @@ final class Subscription implements SignallingWatcher {
             }
         }
         long left = nanos;
-        while (sleeps && !closed && left > 0) {
+        while (sleeps && end == null && left > 0) {
             left = woken.awaitNanos(left);
         }
-        return !sleeps || closed;
+        return !sleeps || end != null;
     }
 
-    @Override
-    public void close() {
-        closed = true;
-        dispatcher.remove(this, watch);
+    /// Makes every further read fail, and tells the reader.
+    void end(Supplier<ConcordException> why) {
+        if (end == null) {
+            end = why;
+        }
         lock.lock();
         try {
             woken.signalAll();
             ready.run();
+        } catch (RuntimeException | StackOverflowError e) {
+            ready = () -> {}; // the listener is what has failed
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public void close() {
+        dispatcher.remove(this, watch);
+        end(WatchDispatcher::closed);
     }
 }

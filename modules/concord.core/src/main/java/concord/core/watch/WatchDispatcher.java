@@ -6,6 +6,7 @@ import concord.core.Range;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.machine.StoreMachine;
+import concord.core.spi.Background;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,10 +42,10 @@ public final class WatchDispatcher implements AutoCloseable {
     private long position;
 
     /// Starts the dispatcher thread.
-    public WatchDispatcher(StoreMachine machine) {
+    public WatchDispatcher(StoreMachine machine, Background background) {
         this.machine = machine;
         this.position = machine.counts().revision();
-        this.thread = Thread.ofPlatform().daemon().name("concord-hub").unstarted(this::run);
+        this.thread = background.thread("concord-hub").unstarted(this::run);
         machine.onApplied(() -> {
             if (watched) {
                 LockSupport.unpark(thread);
@@ -201,20 +202,18 @@ public final class WatchDispatcher implements AutoCloseable {
             wake(it.getValue().get(Key.of(Arrays.copyOf(bytes, length))), revision);
         }
         for (Subscription other : others) {
-            if (other.wants(key)) {
-                other.wake(revision);
-            }
+            other.wake(revision, key);
         }
     }
 
     private static void wake(@Nullable Set<Subscription> subscriptions, long revision) {
         if (subscriptions != null) {
-            subscriptions.forEach(it -> it.wake(revision));
+            subscriptions.forEach(it -> it.wake(revision, null));
         }
     }
 
     private void wakeAll(long revision) {
-        all().forEach(it -> it.wake(revision));
+        all().forEach(it -> it.wake(revision, null));
     }
 
     private List<Subscription> all() {
@@ -222,6 +221,15 @@ public final class WatchDispatcher implements AutoCloseable {
         byKey.values().forEach(all::addAll);
         byPrefix.values().forEach(prefixes -> prefixes.values().forEach(all::addAll));
         return all;
+    }
+
+    /// Ends the open watches of a member that has stopped, and so has no further changes.
+    public void fail(String reason) {
+        List<Subscription> open;
+        synchronized (this) {
+            open = all();
+        }
+        open.forEach(it -> it.end(() -> new ConcordException.Unavailable(reason)));
     }
 
     /// Ends all watches.

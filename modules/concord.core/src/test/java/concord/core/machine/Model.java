@@ -37,6 +37,7 @@ import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.command.Writes;
 import concord.core.query.Canonical;
+import concord.core.query.IndexedValues;
 import concord.core.query.KeyFilter;
 import concord.core.query.Matcher;
 import concord.core.query.Pointer;
@@ -241,7 +242,12 @@ final class Model {
 
     private static List<ByteBuffer> values(Index index, Entry entry) {
         return entry.value().isJson()
-                ? Canonical.indexed(entry.value().bytes(), Pointer.of(index.pointer())).stream()
+                ? IndexedValues.of(
+                                entry.value().bytes(),
+                                Pointer.of(index.pointer()),
+                                0,
+                                Long.MAX_VALUE)
+                        .stream()
                         .map(ByteBuffer::wrap)
                         .toList()
                 : List.of();

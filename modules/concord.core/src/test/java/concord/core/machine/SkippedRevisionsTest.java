@@ -8,6 +8,7 @@ import concord.core.ConcordException;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.snapshot.SnapshotFormat;
+import concord.core.spi.Background;
 import concord.core.spi.Position;
 import concord.core.watch.WatchDispatcher;
 import java.io.ByteArrayInputStream;
@@ -42,7 +43,7 @@ class SkippedRevisionsTest {
     @Timeout(60)
     void whoWatchesIsCutOffAtOnceHoweverManyRevisionsAreLeftOut() throws IOException {
         StoreMachine machine = new StoreMachine();
-        try (WatchDispatcher hub = new WatchDispatcher(machine)) {
+        try (WatchDispatcher hub = new WatchDispatcher(machine, new Background((_, _) -> {}))) {
             Watcher watcher = hub.watch(Watch.all());
             assertTrue(watcher.poll(Duration.ofMillis(1)).isEmpty());
             machine.restore(new ByteArrayInputStream(image(FAR)));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Value;
 import concord.core.property.Seeds;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -90,6 +91,40 @@ class CanonicalTest {
     }
 
     @Test
+    void longArraysAndObjectsAreShortAndStillCompareByValue() {
+        String zeros = "0,".repeat(10_000);
+        same(
+                "{\"a\":[" + zeros + "1],\"b\":\"" + zeros + "\"}",
+                "{\"b\":\"" + zeros + "\",\"a\":[" + zeros.replace("0", "0.0") + "1e0]}");
+        assertFalse(Arrays.equals(of("[" + zeros + "1]"), of("[" + zeros + "2]")));
+        assertFalse(Arrays.equals(of("[1," + zeros + "1]"), of("[2," + zeros + "1]")));
+        assertTrue(of("[" + zeros + "1]").length < 100);
+    }
+
+    @Test
+    void everyEscapeThatWasEverStoredGivesItsCharacter() {
+        String escaped = "\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u001F\\u00e9\\uD83D\\uDE00x\"";
+        byte[] expected = "\"\\/\b\f\n\r\t\u001fé😀x".getBytes(StandardCharsets.UTF_8);
+        byte[] encoded = Canonical.of(escaped.getBytes(StandardCharsets.UTF_8));
+        assertArrayEquals(expected, Arrays.copyOfRange(encoded, 1, encoded.length - 2));
+    }
+
+    @Test
+    void searchingTextAgreesWithTheJdk() {
+        Seeds.each(
+                2_000,
+                random -> {
+                    String text = Integer.toBinaryString(random.nextInt());
+                    String part = Integer.toBinaryString(random.nextInt(1, 256)).substring(1);
+                    assertEquals(
+                            text.contains(part),
+                            new Texts.Search(part.getBytes(StandardCharsets.UTF_8))
+                                    .isIn(text.getBytes(StandardCharsets.UTF_8)),
+                            part + " in " + text);
+                });
+    }
+
+    @Test
     void hugeExponentsCostNothing() {
         of("1e" + "9".repeat(900));
         of("1e-" + "9".repeat(900));
@@ -145,7 +180,7 @@ class CanonicalTest {
     }
 
     private static int indexed(String json, Pointer pointer) {
-        return Canonical.indexed(Value.json(json).bytes(), pointer).size();
+        return IndexedValues.of(Value.json(json).bytes(), pointer, 0, Long.MAX_VALUE).size();
     }
 
     private static void same(String... texts) {

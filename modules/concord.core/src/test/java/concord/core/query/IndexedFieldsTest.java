@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import concord.core.Value;
 import concord.core.property.Seeds;
 import concord.core.value.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -19,11 +20,13 @@ class IndexedFieldsTest {
 
     private static List<List<String>> inOnePass(byte[] json, List<Pointer> pointers) {
         return new IndexedFields(pointers)
-                .of(json).stream().map(IndexedFieldsTest::readable).toList();
+                .of(json, 0).stream().map(IndexedFieldsTest::readable).toList();
     }
 
     private static List<List<String>> oneByOne(byte[] json, List<Pointer> pointers) {
-        return pointers.stream().map(it -> readable(Canonical.indexed(json, it))).toList();
+        return pointers.stream()
+                .map(it -> readable(IndexedValues.of(json, it, 0, IndexedValues.MAX_BYTES)))
+                .toList();
     }
 
     private static List<String> readable(List<byte[]> values) {
@@ -41,6 +44,16 @@ class IndexedFieldsTest {
         List<List<String>> found = inOnePass(json, pointers);
         assertEquals(oneByOne(json, pointers), found);
         assertEquals(List.of(1, 1, 2, 1, 1, 0, 1, 1, 0), found.stream().map(List::size).toList());
+    }
+
+    /// A member that loads a snapshot builds each index alone, and must agree with the others.
+    @Test
+    void aNameThatOccursTwiceAndMalformedJsonGiveTheSameEitherWay() {
+        List<Pointer> pointers = List.of(Pointer.of("/a"), Pointer.of("/a/b"), Pointer.of("/c"));
+        for (String stored : List.of("{\"a\":1,\"a\":{\"b\":2}}", "{\"a\":1,\"c\":[2,", "")) {
+            byte[] json = stored.getBytes(StandardCharsets.UTF_8);
+            assertEquals(oneByOne(json, pointers), inOnePass(json, pointers), stored);
+        }
     }
 
     @Test

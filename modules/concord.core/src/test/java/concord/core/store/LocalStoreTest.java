@@ -22,6 +22,7 @@ import concord.core.backup.LocalBackups;
 import concord.core.face.StoreFace;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
+import concord.core.spi.Background;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
 import concord.core.watch.WatchDispatcher;
@@ -50,13 +51,13 @@ class LocalStoreTest {
     private final Store impatient = store.timeout(SHORT);
 
     private Store store(Settings settings) {
-        Calls calls = new Calls(engine, settings);
+        Calls calls = new Calls(engine, machine, settings);
         Context context = Context.of(settings);
         var handler =
                 new LocalHandler(
                         machine,
                         calls,
-                        new WatchDispatcher(machine),
+                        new WatchDispatcher(machine, new Background((_, _) -> {})),
                         new Compressor(settings),
                         settings,
                         new LocalBackups(

@@ -89,7 +89,9 @@ class JsonTest {
     @Test
     void whatIsStoredIsReadWithoutLimits() {
         String stored = "{\"" + "é".repeat(30_000) + "\":" + "7".repeat(2_000) + "}";
-        assertTrue(Canonical.of(stored.getBytes(UTF_8)).length > 60_000);
+        assertArrayEquals(
+                Canonical.of(stored.getBytes(UTF_8)),
+                Canonical.of(stored.replace("}", ".0}").getBytes(UTF_8)));
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class Admission {
             }
         }
         if (proposal.addsData()) {
-            room.accept(waitingBytes + proposal.length());
+            room.accept(waitingBytes + proposal.length() + proposal.growth());
         }
     }
 

@@ -12,9 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// applies that entry, so it does not need to decode it.
 public final class Batch {
 
-    /// The approximate heap cost of a proposal's objects, on top of its encoding.
-    private static final int PROPOSAL_BYTES = 200;
-
     private final int headBytes;
     private final long sealedNanos = System.nanoTime();
     private final AtomicBoolean settled = new AtomicBoolean();
@@ -101,16 +98,6 @@ public final class Batch {
     /// The encoded size of the commands.
     int length() {
         return entry.length - headBytes;
-    }
-
-    /// The approximate heap size of the proposals, in bytes.
-    long size() {
-        return length() + (long) PROPOSAL_BYTES * proposals.size();
-    }
-
-    /// The approximate heap size of a proposal, in bytes.
-    static long size(Proposal proposal) {
-        return (long) proposal.length() + PROPOSAL_BYTES;
     }
 
     public List<Proposal> proposals() {

@@ -102,10 +102,9 @@ public final class GroupCommitter {
     /// Accepts a proposal, waiting at most the given time for capacity.
     public void propose(Proposal proposal, long timeoutNanos) {
         int length = proposal.length();
-        long size = Batch.size(proposal);
         lock.lock();
         try {
-            budget.await(proposal, size, timeoutNanos);
+            budget.await(proposal, timeoutNanos);
             backlog.add(proposal, length);
             if (expected > 0 && backlog.openCount() >= expected) {
                 gathered.signalAll();
@@ -322,7 +321,7 @@ public final class GroupCommitter {
 
     private void land(Batch batch) {
         inFlight.land(batch);
-        budget.release(batch.size());
+        budget.release(batch.proposals());
     }
 
     private void leave(Batch batch) {
@@ -390,7 +389,7 @@ public final class GroupCommitter {
         try {
             boolean wasHere = backlog.remove(proposal);
             if (wasHere) {
-                budget.release(Batch.size(proposal));
+                budget.release(List.of(proposal));
             }
             return wasHere;
         } finally {
@@ -414,7 +413,7 @@ public final class GroupCommitter {
             inFlight.all().forEach(batch -> out.addAll(batch.expired(nanoTime)));
             unsent.addAll(backlog.removeExpired(nanoTime));
             if (!unsent.isEmpty()) {
-                budget.release(unsent.stream().mapToLong(Batch::size).sum());
+                budget.release(unsent);
             }
         } finally {
             lock.unlock();

@@ -2,6 +2,7 @@ package concord.raft.commit;
 
 import concord.core.ConcordException;
 import concord.core.spi.Proposal;
+import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -13,11 +14,19 @@ import java.util.function.Supplier;
 /// The committer's lock guards it: [#await] and [#release] need it held.
 public final class PendingBudget {
 
+    /// The approximate heap cost of a proposal's objects, on top of its encoding.
+    private static final int PROPOSAL_BYTES = 200;
+
     private final ReentrantLock lock;
     private final Condition changed;
     private final Admission admission;
     private final long maxBytes;
     private long bytes;
+
+    /// What the pending proposals will add to the store beyond their bytes. It takes no memory yet,
+    /// so it counts only towards the limit of the store.
+    private long growth;
+
     private int waiting;
 
     /// @param store throws if the store cannot hold the given number of additional bytes
@@ -31,8 +40,9 @@ public final class PendingBudget {
     /// Reserves capacity for a proposal, waiting at most the given time.
     ///
     /// @throws ConcordException if the proposal is rejected, with the reason
-    void await(Proposal proposal, long size, long timeoutNanos) {
-        admission.check(proposal, bytes);
+    void await(Proposal proposal, long timeoutNanos) {
+        long size = size(proposal);
+        admission.check(proposal, bytes + growth);
         long left = timeoutNanos;
         while (bytes > 0 && bytes + size > maxBytes) {
             if (left <= 0) {
@@ -44,9 +54,15 @@ public final class PendingBudget {
                                 + " after a pause");
             }
             left = awaitChange(left);
-            admission.check(proposal, bytes);
+            admission.check(proposal, bytes + growth);
         }
         bytes += size;
+        growth += proposal.growth();
+    }
+
+    /// The approximate heap size of a proposal, in bytes.
+    private static long size(Proposal proposal) {
+        return (long) proposal.length() + PROPOSAL_BYTES;
     }
 
     @SuppressWarnings("WaitNotInLoop") // its caller loops over its condition
@@ -66,8 +82,12 @@ public final class PendingBudget {
     }
 
     /// Releases reserved capacity.
-    void release(long size) {
-        bytes -= size;
+    void release(List<Proposal> proposals) {
+        for (Proposal proposal : proposals) {
+            bytes -= size(proposal);
+            growth -= proposal.growth();
+        }
+        assert bytes >= 0 && growth >= 0 : "each proposal is released once";
         if (waiting > 0) {
             changed.signalAll();
         }

@@ -68,7 +68,9 @@ public final class MemoryEngine implements Engine {
                 throw new ConcordException.Unavailable(why);
             }
             if (proposal.addsData()) {
-                bounds.check(machine.heldBytes(bounds.historyBytes()), proposal.length());
+                bounds.check(
+                        machine.heldBytes(bounds.historyBytes()),
+                        proposal.length() + proposal.growth());
             }
             apply(proposal);
         } finally {
@@ -91,10 +93,17 @@ public final class MemoryEngine implements Engine {
             index = next;
             completer.execute(proposal::complete);
         } catch (RuntimeException | Error e) {
-            String why = "an entry could not be applied (" + e.getMessage() + "): please report it";
-            stopped = why;
+            String why = "an entry could not be applied (" + e + "): please report it";
+            stop(why, e);
             completer.execute(() -> proposal.fail(new ConcordException.Unavailable(why, e)));
-            events.accept(new Event.Failed(node, why, e));
+        }
+    }
+
+    @Override
+    public void stop(String reason, Throwable cause) {
+        if (stopped == null) {
+            stopped = reason;
+            events.accept(new Event.Failed(node, reason, cause));
         }
     }
 

@@ -1,0 +1,69 @@
+package concord.core.query;
+
+import concord.core.ConcordException;
+import concord.core.Predicate;
+import concord.core.Value;
+import java.util.List;
+
+/// The measures of a predicate that its cost follows from.
+///
+/// @param tests how many fields it tests; each test reads the document once
+/// @param bytes about the length of its JSON
+public record PredicateSize(long tests, long bytes) {
+
+    /// The most that the predicates and search texts of a request have together. Each member that
+    /// decodes them builds trees of up to a hundred times the size.
+    private static final int MAX_BYTES = 512 << 10;
+
+    /// About the JSON of a predicate without its field and operand.
+    private static final int OWN_BYTES = 32;
+
+    /// The [Work] of a test beside reading the document.
+    private static final int TEST_UNITS = 64;
+
+    /// Refuses a request whose predicates and search texts have too many bytes.
+    public static void require(long bytes) {
+        if (bytes > MAX_BYTES) {
+            throw new ConcordException.InvalidRequest(
+                    "the predicates and search texts of the request have about "
+                            + bytes
+                            + " bytes; at most "
+                            + MAX_BYTES
+                            + " are allowed: split it, or compare revisions");
+        }
+    }
+
+    public static PredicateSize of(Predicate predicate) {
+        return switch (predicate) {
+            case Predicate.Compare(var pointer, _, var operand) -> test(pointer, operand.length());
+            case Predicate.In(var pointer, var values) ->
+                    test(pointer, values.stream().mapToLong(Value::length).sum() + values.size());
+            case Predicate.Exists(var pointer) -> test(pointer, 0);
+            case Predicate.StartsWith(var pointer, var text) -> test(pointer, text.length());
+            case Predicate.Contains(var pointer, var part) -> test(pointer, part.length());
+            case Predicate.And(var all) -> of(all);
+            case Predicate.Or(var any) -> of(any);
+            case Predicate.Not(var other) -> of(List.of(other));
+        };
+    }
+
+    private static PredicateSize test(String pointer, long operandBytes) {
+        return new PredicateSize(1, OWN_BYTES + pointer.length() + operandBytes);
+    }
+
+    private static PredicateSize of(List<Predicate> predicates) {
+        long tests = predicates.isEmpty() ? 1 : 0;
+        long bytes = OWN_BYTES;
+        for (Predicate predicate : predicates) {
+            PredicateSize size = of(predicate);
+            tests += size.tests;
+            bytes += size.bytes;
+        }
+        return new PredicateSize(tests, bytes);
+    }
+
+    /// The most [Work] that it takes for one document, once it is compiled.
+    public long cost(int documentBytes) {
+        return tests * (TEST_UNITS + documentBytes);
+    }
+}
