@@ -187,7 +187,7 @@ final class SegmentScan {
     /// The frame at `offset`, or null if none fits.
     private @Nullable Frame frame(int offset) {
         Varint length = varint(offset);
-        if (length == null || length.value <= 0) {
+        if (length == null || length.value <= 0 || length.value > bytes.length) {
             return null;
         }
         long crcOffset = length.end + length.value;

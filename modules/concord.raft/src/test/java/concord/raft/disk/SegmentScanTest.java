@@ -84,6 +84,14 @@ class SegmentScanTest {
     }
 
     @Test
+    void garbageThatReadsAsAHugeLengthIsATornTail() {
+        byte[] bytes = Arrays.copyOf(SegmentScan.HEADER, 20);
+        Arrays.fill(bytes, 8, 16, (byte) 0xff);
+        bytes[16] = 0x7f;
+        assertEquals(new SegmentScan.Finding.Torn(8, 9), SegmentScan.scan(bytes, 0));
+    }
+
+    @Test
     void losingTheLastSectorOfASyncedEntryIsDamage() {
         byte[] segment = segmentOf(SECTOR, 2 * SECTOR);
         Arrays.fill(segment, SECTOR, 2 * SECTOR, (byte) 0);
