@@ -4,6 +4,7 @@ import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
+import concord.core.spi.Background;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Machine;
@@ -15,6 +16,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.apply.LogClock;
 import concord.raft.apply.LogListener;
 import concord.raft.apply.LogMachine;
+import concord.raft.apply.SkippedEntries;
 import concord.raft.apply.StateCheck;
 import concord.raft.commit.Batch;
 import concord.raft.commit.GroupCommitter;
@@ -132,7 +134,9 @@ final class RaftEngine implements Engine, LogListener {
                         room,
                         this::purgeLog);
         this.steps = new TraceSteps(node, observer);
-        this.logMachine = new LogMachine(machine, snapshots, this, clock, steps);
+        this.logMachine =
+                new LogMachine(
+                        machine, snapshots, this, clock, steps, new SkippedEntries(settings));
         this.disk =
                 new DiskGuard(
                         directory.root(),
@@ -313,6 +317,11 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     @Override
+    public void stop(String reason, Throwable cause) {
+        onFailed(reason, cause);
+    }
+
+    @Override
     public long valueMaxBytes() {
         return common.now().valueMaxBytes();
     }
@@ -350,8 +359,8 @@ final class RaftEngine implements Engine, LogListener {
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "periodic maintenance failed", e);
-        } catch (Error e) { // the executor would end the task without a word
-            onFailed("periodic maintenance failed (" + e + "); start the member again", e);
+        } catch (Error e) { // the executor would end the schedule without a word
+            new Background(this::stop).died(Thread.currentThread(), e);
         }
     }
 

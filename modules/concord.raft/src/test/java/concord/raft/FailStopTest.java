@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Range;
 import concord.core.Role;
 import concord.core.Settings;
 import concord.core.Value;
@@ -19,6 +20,7 @@ import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
 import concord.core.spi.Surroundings;
+import concord.raft.config.RaftSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -31,6 +33,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +78,9 @@ class FailStopTest {
 
             var failure = assertThrows(CompletionException.class, write.answer::join);
             String why = String.valueOf(failure.getCause());
-            assertTrue(why.contains("could not be applied (broken)"), why);
+            assertTrue(
+                    why.contains("could not be applied (java.lang.IllegalStateException: broken)"),
+                    why);
             assertTrue(why.contains("may or may not"), why);
 
             assertEquals(Role.STOPPED, engine.status().role());
@@ -87,6 +93,67 @@ class FailStopTest {
         }
         synchronized (events) {
             assertEquals(1, events.stream().filter(event -> event instanceof Event.Failed).count());
+        }
+    }
+
+    /// The steps of docs/recovery.md.
+    @Test
+    void anEntryThatNoMemberCanApplyIsNamedAndCanBeSkipped() {
+        Settings settings = owner.settings(directory);
+        try (Concord concord = Concord.open(settings)) {
+            concord.store().put("before", ONE);
+        }
+        appendUnknownCommand(settings);
+
+        String why = failureOf(settings);
+        Matcher named = Pattern.compile("raft.skip-entries=(\\d+-[0-9a-f]{8})").matcher(why);
+        assertTrue(named.find() && why.contains("unknown command 127"), why);
+        String name = named.group(1);
+        String otherEntry = name.substring(0, name.indexOf('-')) + "-00000000";
+        assertTrue(failureOf(skipping(settings, otherEntry)).contains(otherEntry + "," + name));
+
+        try (Concord concord = Concord.open(skipping(settings, name))) {
+            assertEquals(2, concord.store().put("after", ONE).revision());
+        }
+        try (Concord concord = Concord.open(skipping(settings, name))) {
+            assertEquals(2, concord.store().count(Range.all()));
+        }
+    }
+
+    private static Settings skipping(Settings settings, String names) {
+        return settings.toBuilder().set(RaftSettings.SKIP_ENTRIES, names).build();
+    }
+
+    private static String failureOf(Settings settings) {
+        return String.valueOf(
+                assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(settings))
+                        .getMessage());
+    }
+
+    private static void appendUnknownCommand(Settings settings) {
+        Machine forgetful =
+                new BrokenMachine() {
+                    @Override
+                    public int apply(Position at, int format, ByteBuffer commands) {
+                        return 0;
+                    }
+                };
+        try (Engine engine =
+                new RaftEngineProvider().open(settings, forgetful, _ -> {}, Surroundings.REAL)) {
+            Nothing write =
+                    new Nothing() {
+                        @Override
+                        public int length() {
+                            return 1;
+                        }
+
+                        @Override
+                        public void writeTo(ByteBuffer target) {
+                            target.put(Byte.MAX_VALUE);
+                        }
+                    };
+            engine.propose(write, 0);
+            assertThrows(CompletionException.class, write.answer::join);
         }
     }
 
@@ -224,7 +291,7 @@ class FailStopTest {
         }
     }
 
-    private static final class Nothing implements Proposal {
+    private static class Nothing implements Proposal {
         private final CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
 
         @Override

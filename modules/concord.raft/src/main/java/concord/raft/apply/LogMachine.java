@@ -59,6 +59,8 @@ public final class LogMachine extends BaseStateMachine
     private final LogListener listener;
     private final LogClock clock;
     private final TraceSteps steps;
+    private final SkippedEntries skipped;
+    private final ApplyStack stack = new ApplyStack();
 
     /// Held by the thread that applies, captures or restores.
     private final Object applyLock = new Object();
@@ -81,12 +83,14 @@ public final class LogMachine extends BaseStateMachine
             Snapshots snapshots,
             LogListener listener,
             LogClock clock,
-            TraceSteps steps) {
+            TraceSteps steps,
+            SkippedEntries skipped) {
         this.machine = machine;
         this.snapshots = snapshots;
         this.listener = listener;
         this.clock = clock;
         this.steps = steps;
+        this.skipped = skipped;
     }
 
     @Override
@@ -120,7 +124,7 @@ public final class LogMachine extends BaseStateMachine
     private @Nullable TermIndex load() {
         Snapshots.@Nullable Loaded loaded;
         synchronized (applyLock) {
-            loaded = snapshots.load();
+            loaded = stack.call(snapshots::load);
         }
         if (loaded == null) {
             return null;
@@ -293,9 +297,10 @@ public final class LogMachine extends BaseStateMachine
 
     private void applyLocked(LogEntryProto proto) {
         TermIndex at = TermIndex.valueOf(proto);
+        @Nullable LogEntry entry = null;
         try {
             ByteString data = proto.getStateMachineLogEntry().getLogData();
-            LogEntry entry = LogEntry.read(data.asReadOnlyByteBuffer());
+            entry = LogEntry.read(data.asReadOnlyByteBuffer());
             long start = System.nanoTime();
             int commands = apply(at, entry, start);
             listener.onTimed(at.getIndex(), commands, System.nanoTime() - start);
@@ -319,9 +324,10 @@ public final class LogMachine extends BaseStateMachine
                     "entry "
                             + at
                             + " could not be applied ("
-                            + e.getMessage()
-                            + "). No further entries are applied, to protect the data; please"
-                            + " report this with the log",
+                            + (e instanceof ConcordException ? e.getMessage() : e)
+                            + "). No further entries are applied, to protect the data. "
+                            + (entry == null ? "" : skipped.advice(at.getIndex(), entry) + ". ")
+                            + "Please report this with the log",
                     e);
         }
     }
@@ -361,19 +367,21 @@ public final class LogMachine extends BaseStateMachine
         Origin origin = entry.origin();
         @Nullable Batch batch = listener.find(origin);
         if (!machine.admit(origin)) {
-            machine.apply(position, List.of());
+            stack.run(() -> machine.apply(position, List.of()));
             listener.onNotAdmitted(origin, machine.last(origin.node()));
             return 0;
         }
         if (batch == null || batch.isRefused()) {
-            int commands = machine.apply(position, entry.commandFormat(), entry.commands());
+            ByteBuffer encoded = skipped.commands(at.getIndex(), entry);
+            int commands =
+                    stack.call(() -> machine.apply(position, entry.commandFormat(), encoded));
             if (batch != null) {
                 listener.onApplied(batch);
             }
             steps.applied(origin, at.getIndex(), startNanos);
             return commands;
         }
-        machine.apply(position, entry.commandFormat(), batch.proposals());
+        stack.run(() -> machine.apply(position, entry.commandFormat(), batch.proposals()));
         listener.onApplied(batch);
         steps.applied(batch, at.getIndex(), startNanos);
         return batch.proposals().size();

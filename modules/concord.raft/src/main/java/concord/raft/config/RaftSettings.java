@@ -39,6 +39,15 @@ public final class RaftSettings {
                     "Writes are rejected while the disk of data.dir has less free"
                             + " space than this.");
 
+    /// `raft.skip-entries`: log entries that no member can apply.
+    public static final Setting<String> SKIP_ENTRIES =
+            text(
+                    "raft.skip-entries",
+                    "\\d+-[0-9a-f]{8}(\\s*,\\s*\\d+-[0-9a-f]{8})*",
+                    "names such as 12-0f3a9c41, separated by commas",
+                    "Log entries that no member can apply, named as in the message with which"
+                            + " they stop. Their commands are dropped.");
+
     /// `cluster.members`: the members that form the cluster.
     static final Setting<String> MEMBERS =
             text(
@@ -167,6 +176,7 @@ public final class RaftSettings {
             List.of(
                     SNAPSHOT_LOG_BYTES,
                     DISK_RESERVE,
+                    SKIP_ENTRIES,
                     MEMBERS,
                     DISCOVERY,
                     DNS_NAME,

@@ -6,6 +6,7 @@ import concord.core.spi.Observer;
 import concord.core.spi.Position;
 import concord.raft.commit.LogEntry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -112,8 +114,11 @@ public final class OfflineGroup implements AutoCloseable {
 
     /// Replays the snapshot and the whole log into a fresh machine.
     ///
+    /// @param commands returns the commands to apply for the entry at an index
     /// @return the position of the last entry
-    public TermIndex replay(Machine machine, Observer observer) throws IOException {
+    public TermIndex replay(
+            Machine machine, Observer observer, BiFunction<Long, LogEntry, ByteBuffer> commands)
+            throws IOException {
         Snapshots snapshots =
                 new Snapshots(
                         machine,
@@ -126,7 +131,10 @@ public final class OfflineGroup implements AutoCloseable {
             snapshots.init(storage);
             Snapshots.@Nullable Loaded loaded = snapshots.load();
             Replay replay =
-                    new Replay(machine, loaded == null ? TermIndex.INITIAL_VALUE : loaded.at());
+                    new Replay(
+                            machine,
+                            commands,
+                            loaded == null ? TermIndex.INITIAL_VALUE : loaded.at());
             read(replay::take);
             return replay.at;
         } finally {
@@ -136,9 +144,11 @@ public final class OfflineGroup implements AutoCloseable {
 
     private static final class Replay {
         private final Machine machine;
+        private final BiFunction<Long, LogEntry, ByteBuffer> commands;
         private TermIndex at;
 
-        Replay(Machine machine, TermIndex start) {
+        Replay(Machine machine, BiFunction<Long, LogEntry, ByteBuffer> commands, TermIndex start) {
+            this.commands = commands;
             this.machine = machine;
             this.at = start;
         }
@@ -164,7 +174,8 @@ public final class OfflineGroup implements AutoCloseable {
         private void apply(LogEntry entry) {
             Position position = new Position(at.getTerm(), at.getIndex(), entry.logTimeMillis());
             if (machine.admit(entry.origin())) {
-                machine.apply(position, entry.commandFormat(), entry.commands());
+                machine.apply(
+                        position, entry.commandFormat(), commands.apply(at.getIndex(), entry));
             } else {
                 machine.apply(position, List.of());
             }

@@ -7,6 +7,7 @@ import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.raft.apply.SkippedEntries;
 import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupReplacement;
@@ -111,7 +112,8 @@ public final class ClusterRecovery {
                     new SurvivorProbe(links, settings.get(Settings.CLUSTER_NAME), old);
             Collection<Peer> peers = peers(members, network);
             survivors.requireNone(peers);
-            TermIndex last = group.replay(machine, observer);
+            TermIndex last =
+                    group.replay(machine, observer, new SkippedEntries(settings)::commands);
             machine.beginHistory(surroundings.wallClock().millis());
             // The new configuration takes the index after the last entry.
             TermIndex at =

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Settings;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
@@ -12,6 +13,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.apply.LogClock;
 import concord.raft.apply.LogListener;
 import concord.raft.apply.LogMachine;
+import concord.raft.apply.SkippedEntries;
 import concord.raft.commit.TraceSteps;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -59,7 +61,8 @@ class SnapshotInstallTest {
                         snapshots,
                         stub(LogListener.class, Map.of()),
                         new LogClock(Surroundings.REAL),
-                        new TraceSteps("n1", nobody));
+                        new TraceSteps("n1", nobody),
+                        new SkippedEntries(Settings.defaults()));
         moveIn(10);
         follower.open(storage);
         follower.getLifeCycle().startAndTransition(() -> {});
