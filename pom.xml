@@ -44,6 +44,7 @@
     <module>bench/remote</module>
     <module>stress</module>
     <module>modules/concord.cli</module>
+    <module>tests/fuzz</module>
     <module>jlink</module>
     <module>interop/etcd</module>
     <module>clients</module>
@@ -82,6 +83,7 @@
     <!-- bench/ only -->
     <jmh.version>1.37</jmh.version>
     <jcstress.version>0.16</jcstress.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jraft.version>1.4.1</jraft.version>
     <jetcd.version>0.8.7</jetcd.version>
     <!-- The version that jetcd needs. -->
