@@ -29,9 +29,8 @@ public final class ChangeFilter {
 
     /// A quick test that holds at least for the keys that the watch covers.
     public boolean mayWant(Key key) {
-        return pattern == null || pattern.isSmall()
-                ? wants(key)
-                : Scan.contains(watch.range(), key);
+        boolean isQuick = pattern == null || pattern.isSmall();
+        return isQuick ? wants(key) : Scan.contains(watch.range(), key);
     }
 
     boolean wants(Change.Type type) {
