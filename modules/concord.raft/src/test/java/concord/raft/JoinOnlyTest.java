@@ -21,7 +21,7 @@ class JoinOnlyTest {
     @Test
     void aStandaloneMemberOpensOnlyWithData() {
         Durable joining = new Durable(directory).with(RaftSettings.JOIN_ONLY, true);
-        String why = assertThrows(ConcordException.OpenFailed.class, joining::open).getMessage();
+        String why = assertThrows(ConcordException.OpenFailed.class, joining::open).toString();
         assertTrue(why.contains("no cluster to join"), why);
         new Durable(directory).open().close();
         joining.open().close();

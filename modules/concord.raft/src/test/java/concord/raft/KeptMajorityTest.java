@@ -47,7 +47,7 @@ class KeptMajorityTest {
                         assertThrows(
                                         ConcordException.Unavailable.class,
                                         () -> live.cluster().remove(needed.status().node()))
-                                .getMessage();
+                                .toString();
                 assertTrue(why.contains(dead + " does not answer"), why);
                 assertTrue(why.contains("nothing was changed"), why);
             }

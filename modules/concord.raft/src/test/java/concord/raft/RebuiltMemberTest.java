@@ -68,7 +68,7 @@ class RebuiltMemberTest {
     }
 
     private static void assertRefused(Executable start) {
-        String why = assertThrows(ConcordException.OpenFailed.class, start).getMessage();
+        String why = assertThrows(ConcordException.OpenFailed.class, start).toString();
         assertTrue(why.contains("only the beginning of its cluster's log"), why);
     }
 
