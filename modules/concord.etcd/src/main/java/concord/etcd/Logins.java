@@ -73,7 +73,11 @@ final class Logins {
 
     Access admit(Call call) {
         if (!isRequired(accounts.read(Consistency.EVENTUAL))) {
-            return concord.admit(Optional.empty(), call.arrival());
+            try {
+                return concord.admit(Optional.empty(), call.arrival());
+            } catch (ConcordException.Unauthorized e) {
+                // This member has applied `auth enable` just now.
+            }
         }
         Optional<String> secret =
                 call.metadata(TOKEN)

@@ -48,10 +48,10 @@ class LargeReadsTest {
         URI uri = URI.create(etcd.address);
         Socket socket = new Socket(uri.getHost(), uri.getPort());
         String json = Served.json(body).toString();
-        String request = "POST /v3/%s HTTP/1.1\r\nHost: test\r\nContent-Length: %d\r\n\r\n%s";
         socket.getOutputStream()
                 .write(
-                        request.formatted(path, json.length(), json)
+                        "POST /v3/%s HTTP/1.1\r\nHost: test\r\nContent-Length: %d\r\n\r\n%s"
+                                .formatted(path, json.length(), json)
                                 .getBytes(StandardCharsets.UTF_8));
         assertEquals(
                 "HTTP/1.1 200",
@@ -65,8 +65,12 @@ class LargeReadsTest {
                 .boxed()
                 .gather(Gatherers.mapConcurrent(6, _ -> etcd.call("kv/range", RANGE)))
                 .forEach(LargeReadsTest::assertWhole);
-        String nested = "{'success':[{'request_txn':{'success':[{'request_range':%s}]}}]}";
-        assertWhole(etcd.call("kv/txn", nested.formatted(RANGE)).findPath("response_range"));
+        assertWhole(
+                etcd.call(
+                                "kv/txn",
+                                "{'success':[{'request_txn':{'success':[{'request_range':%s}]}}]}"
+                                        .formatted(RANGE))
+                        .findPath("response_range"));
     }
 
     @Test

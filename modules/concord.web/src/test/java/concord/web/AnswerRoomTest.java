@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,11 @@ class AnswerRoomTest {
 
     private TestServer server;
 
+    @BeforeEach
+    void start() {
+        start(NEVER);
+    }
+
     private void start(Duration stall) {
         server =
                 TestServer.withStall(
@@ -48,9 +54,7 @@ class AnswerRoomTest {
 
     @AfterEach
     void stop() {
-        if (server != null) {
-            server.close();
-        }
+        server.close();
     }
 
     private void awaitTaken(int answers) {
@@ -77,7 +81,7 @@ class AnswerRoomTest {
             })
     void is_taken_by_an_answer_until_it_is_sent_and_holds_up_only_large_reads(String request)
             throws Exception {
-        start(NEVER);
+
         try (Wire _ = stalled(GET, 1);
                 Wire _ = stalled(request, 2)) {
             assertEquals(200, server.put("/kv/small", "{\"value\":1}").statusCode());
@@ -97,7 +101,7 @@ class AnswerRoomTest {
 
     @Test
     void is_awaited_by_a_large_read() throws Exception {
-        start(NEVER);
+
         try (Wire first = stalled(GET, 1);
                 Wire _ = stalled(GET, 2);
                 Wire third = server.wire().send(GET)) {
@@ -109,6 +113,7 @@ class AnswerRoomTest {
     @ParameterizedTest
     @ValueSource(strings = {GET, "GET /api/v1/kv?prefix=large HTTP/1.1\nHost: test\n\n"})
     void is_taken_from_a_client_that_has_stopped_reading(String request) throws Exception {
+        server.close();
         start(SHORT);
         try (Wire _ = stalled(request, 1);
                 Wire second = server.wire().send(request)) {
@@ -121,6 +126,7 @@ class AnswerRoomTest {
 
     @Test
     void is_shared_by_watchers_that_do_not_read() throws Exception {
+        server.close();
         start(SHORT);
         String watch = "GET /api/v1/watch?key=large&from_revision=1 HTTP/1.1\nHost: test\n\n";
         try (Wire first = stalled(watch, 1);
@@ -138,7 +144,7 @@ class AnswerRoomTest {
                         + "Content-Type: application/octet-stream\nContent-Length: 1\n\n1",
             })
     void is_taken_by_what_a_write_returns(String request) throws Exception {
-        start(NEVER);
+
         try (Wire _ = stalled(GET, 1);
                 Wire write = stalled(request, 2)) {
             write.awaitText("HTTP/1.1 200 ");
@@ -148,6 +154,7 @@ class AnswerRoomTest {
 
     @Test
     void an_answer_that_is_read_late_is_whole() throws Exception {
+        server.close();
         start(SHORT);
         try (Wire slow = server.wire()) {
             slow.send("GET /api/v1/kv/large HTTP/1.1\nHost: test\n\n");

@@ -162,6 +162,11 @@ public final class Call {
         return room.isEmpty() ? Transfer.UNWATCHED : room.transfer(this::evict);
     }
 
+    /// Releases the memory of the response.
+    void release() {
+        room.close();
+    }
+
     /// Notes that bytes were sent to the client.
     void moved(int bytes) {
         room.moved(bytes);
@@ -247,7 +252,7 @@ public final class Call {
     /// Completes the call and cancels its deadline timer.
     void done(Status.Code status) {
         deadline.complete(false);
-        room.close();
+        release();
         observation.ended(status.name());
         over.run();
     }

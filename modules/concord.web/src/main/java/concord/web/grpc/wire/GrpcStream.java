@@ -326,7 +326,12 @@ final class GrpcStream implements LiveStream {
         if (response == null && !method.serverStreams()) {
             throw protocol("the request ends before it is complete").exception();
         }
-        outgoing.success(response, call, messageTimeout);
+        if (response == null || !outgoing.response(response, call, messageTimeout)) {
+            // The trailers can wait for the client too, and must hold no memory meanwhile.
+            response = null;
+            call.release();
+            outgoing.success();
+        }
         finished(Status.Code.OK);
     }
 

@@ -14,7 +14,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.locks.Lock;
-import org.jspecify.annotations.Nullable;
 
 /// The sending side of a stream. Sends block on flow control, so nothing is buffered for a slow
 /// client.
@@ -143,20 +142,23 @@ final class Outgoing {
         }
     }
 
-    /// Completes the call successfully.
+    /// Sends the response of a unary call, together with headers and trailers if the window allows.
     ///
-    /// @param last the response of a unary call; written together with headers and trailers if the
-    ///   window allows
     /// @param timeout the time allowed to send it
-    void success(@Nullable MessageLite last, Call call, Duration timeout) {
-        if (last == null) {
-            write(frames(0).success());
-        } else if (last.getSerializedSize() > PIECE_BYTES || !sentAtOnce(framed(last))) {
-            try (var _ = Transfer.within(timeout)) {
-                message(last, call, Method.Patience.A_MINUTE);
-            }
-            write(frames(0).success());
+    /// @return whether the trailers were sent too
+    boolean response(MessageLite last, Call call, Duration timeout) {
+        if (last.getSerializedSize() <= PIECE_BYTES && sentAtOnce(framed(last))) {
+            return true;
         }
+        try (var _ = Transfer.within(timeout)) {
+            message(last, call, Method.Patience.A_MINUTE);
+        }
+        return false;
+    }
+
+    /// Completes the call successfully.
+    void success() {
+        write(frames(0).success());
     }
 
     private static byte[] framed(MessageLite message) {
