@@ -21,7 +21,7 @@ class ScheduleTest {
         Schedule schedule = new Schedule(plan);
         Random random = new Random(1);
 
-        Set<FaultKind> all = Enumall;
+        Set<FaultKind> all = EnumSet.copyOf(plan.faults());
         all.remove(FaultKind.FIRST_MEMBER);
 
         Set<FaultKind> first =
