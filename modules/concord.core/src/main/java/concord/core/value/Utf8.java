@@ -9,6 +9,8 @@ public final class Utf8 {
 
     private Utf8() {}
 
+    /// Encodes a text.
+    ///
     /// @param what the name of the text, for the message
     /// @throws ConcordException.InvalidRequest if the text has an unpaired surrogate
     public static byte[] of(String what, String text) {
