@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +41,7 @@ class RebuiltMemberTest {
     void itNeitherLeadsNorOpensAloneAndCanStillBeAdded() throws IOException {
         interruptTheRebuild();
         assertRefused(() -> Concord.open(settings(1, "")).close());
+        assertRefused(() -> Concord.recover(settings(1, both()), Set.of("n2")));
 
         // As 0.1.0 records a member that was added.
         Path formation = directory.resolve("n1/formation");

@@ -12,6 +12,7 @@ import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupReplacement;
 import concord.raft.disk.OfflineGroup;
+import concord.raft.disk.PartialLog;
 import concord.raft.disk.SingleMemberGroup;
 import concord.raft.disk.TailRepair;
 import concord.raft.form.ClusterId;
@@ -78,11 +79,10 @@ public final class ClusterRecovery {
                 throw nothing(old);
             }
             TailRepair.repair(segments, directory.repaired(), observer);
-            try (OfflineGroup group =
-                    OfflineGroup.open(
-                            directory.group(old),
-                            RatisConfiguration.entryMaxBytes(
-                                    directory.withStoredLimits(settings)))) {
+            long entryMaxBytes =
+                    RatisConfiguration.entryMaxBytes(directory.withStoredLimits(settings));
+            new PartialLog(directory, old, node, entryMaxBytes).refuse();
+            try (OfflineGroup group = OfflineGroup.open(directory.group(old), entryMaxBytes)) {
                 return recover(directory, old, group);
             } catch (ConcordException e) {
                 throw e;
