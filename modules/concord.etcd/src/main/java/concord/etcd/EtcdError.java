@@ -27,6 +27,7 @@ enum EtcdError {
     NOT_LEARNER(Code.FAILED_PRECONDITION, "can only promote a learner member"),
     NOT_LEADER(Code.FAILED_PRECONDITION, "not leader"),
     BAD_TRANSFEREE(Code.FAILED_PRECONDITION, "bad leader transferee"),
+    UNHEALTHY(Code.UNAVAILABLE, "unhealthy cluster"),
     NO_LEADER(Code.UNAVAILABLE, "no leader"),
     TIMED_OUT(Code.UNAVAILABLE, "request timed out"),
     NO_ROOT_USER(Code.FAILED_PRECONDITION, "root user does not exist"),
@@ -96,7 +97,9 @@ enum EtcdError {
                     case OVERLOADED -> isFull(message) ? NO_SPACE : TOO_MANY_REQUESTS;
                     // Not NO_LEADER: clients take that for proof that a write had no effect.
                     case CLUSTER_UNAVAILABLE ->
-                            isFull(message) ? NO_SPACE : hasLeader ? null : TIMED_OUT;
+                            message.startsWith("unhealthy cluster")
+                                    ? UNHEALTHY
+                                    : isFull(message) ? NO_SPACE : hasLeader ? null : TIMED_OUT;
                     case INVALID_KEY, CONDITION_FAILED, BATCH_TOO_LARGE, INTERNAL -> null;
                 };
         return error == null ? e : error.exception();

@@ -57,6 +57,7 @@ final class Translation {
         set("data-dir", "data.dir", flags.text("data-dir").orElse(name + ".etcd"));
         String token = flags.text("initial-cluster-token").orElse("etcd-cluster");
         set("initial-cluster-token", "cluster.name", clusterName(token));
+        map("initial-cluster-state", "cluster.join-only", it -> "" + it.equals("existing"));
         Map<String, String> members =
                 flags.value("initial-cluster", Translation::members).orElse(Map.of());
         if (!members.isEmpty() && !members.containsKey(name)) {

@@ -208,5 +208,6 @@ class TranslationTest {
         Refusals.data(flags, directory, true);
         assertRefused(flags, "concord import --from-etcd");
         assertRefused(flags, "no member to join");
+        translate("--initial-cluster-state existing", Map.of()).assertHas("cluster.join-only=true");
     }
 }
