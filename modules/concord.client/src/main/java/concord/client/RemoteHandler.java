@@ -355,8 +355,13 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                         .noneMatch(member -> member.getId().equals(id))) {
                     throw new ConcordException.NotFound("there is no member " + id);
                 }
-                var _ = add(newId, address, patient);
-                yield remove(id, patient);
+                var swap = AddMemberRequest.newBuilder().setId(newId).setAddress(address);
+                var response =
+                        patient.ask(
+                                ClusterGrpc.getAddMethod(),
+                                swap.setReplaces(id).build(),
+                                Repeat.UNSEEN_WRITE);
+                yield response.getReplaced() ? Changed.DONE : remove(id, patient);
             }
             case MemberRequest.Transfer(String id) ->
                     change(

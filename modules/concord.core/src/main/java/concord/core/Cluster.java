@@ -81,9 +81,11 @@ public interface Cluster {
     ///
     /// @throws ConcordException.NotFound if there is no such member
     /// @throws ConcordException.InvalidRequest if it is the last member
+    /// @throws ConcordException.Unavailable if the members that answer would be no majority
     void remove(String id);
 
-    /// Replaces a lost member in two steps: adds `newId` as [#add] does, then removes `id`.
+    /// Replaces a member, running or lost, in one change once `newId` has caught up. With fewer
+    /// than three members, it adds and then removes.
     ///
     /// @throws ConcordException.NotFound if there is no member `id`
     /// @throws ConcordException.InvalidRequest if the address is invalid

@@ -227,9 +227,8 @@ public final class ClusterCommands {
                         "Node id and Raft address of the new member, such as n4@10.0.0.4:7000. It"
                                 + " must be running and waiting to join.")
                 .note(
-                        "The new member catches up, which may take minutes, and becomes a voter."
-                                + " Only then is the old member removed and stopped, so the number"
-                                + " of voters never drops below the original.")
+                        "The new member catches up, which may take minutes. One change then makes"
+                                + " it a voter and removes the old member, which stops.")
                 .example("concord cluster replace n2 n4@10.0.0.4:7000")
                 .runs(ClusterCommands::replace);
     }

@@ -54,9 +54,16 @@ final class ClusterService {
     }
 
     private AddMemberResponse add(Call call, AddMemberRequest request) {
-        members.cluster(call)
-                .add(given(request.getId(), "id"), given(request.getAddress(), "address"));
-        return AddMemberResponse.getDefaultInstance();
+        var cluster = members.cluster(call);
+        String id = given(request.getId(), "id");
+        String address = given(request.getAddress(), "address");
+        boolean replaces = !request.getReplaces().isEmpty();
+        if (replaces) {
+            cluster.replace(request.getReplaces(), id, address);
+        } else {
+            cluster.add(id, address);
+        }
+        return AddMemberResponse.newBuilder().setReplaced(replaces).build();
     }
 
     private RemoveMemberResponse remove(Call call, RemoveMemberRequest request) {
