@@ -6,6 +6,7 @@ import concord.reliability.fault.Fault;
 import concord.reliability.fault.FaultKind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
