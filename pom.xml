@@ -126,7 +126,7 @@
     <!-- Tests are over before a second compiler or collector has paid for itself. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</test.jvm>
     <!-- The same holds for the servers that they start. AotCacheIT tests the check of the cache. -->
-    <test.image.jvm>-XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces</test.image.jvm>
+    <test.image.jvm>-ea:concord... -XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces</test.image.jvm>
     <!-- Slow tests have the tag `long`. -Plong runs only those. -->
     <tests.groups/>
     <tests.excluded>long</tests.excluded>

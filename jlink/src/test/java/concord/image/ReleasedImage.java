@@ -10,7 +10,7 @@ import java.util.List;
 final class ReleasedImage {
 
     /// The commit of the last release. Each release puts its own here.
-    private static final String COMMIT = "a832f21";
+    private static final String COMMIT = "08d06504";
 
     /// An existing image to use instead.
     private static final String GIVEN = System.getProperty("concord.released", "");
@@ -27,7 +27,6 @@ final class ReleasedImage {
         if (!Files.exists(whole)) {
             Files.createDirectories(source);
             run(Image.ROOT, "git archive " + COMMIT + " | tar -x -C '" + source + "'");
-            run(source, "sed -i /-Xplugin:ErrorProne/d pom.xml"); // checked at its release
             run(source, "sed -i '/image.Training/d; s/zip-9/zip-0/' jlink/src/main/sh/make-image");
             run(source, "./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package");
             Files.createFile(whole);

@@ -1,7 +1,6 @@
 package concord.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.client.Client;
 import concord.core.Entry;
@@ -115,10 +114,8 @@ class UpgradeIT {
         }
     }
 
-    /// A member of the last release exits with 1 if its shutdown takes more than 4.5 s.
     private static void upgrade(ProcessCluster cluster, String id) {
-        int code = cluster.stop(id);
-        assertTrue(code == 0 || code == 1, id + " ended with " + code);
+        assertEquals(0, cluster.stop(id), id);
         cluster.restart(id, Image.CONCORD);
     }
 

@@ -53,6 +53,9 @@ final class Leaf<T extends Ordered> extends Node {
         more[index] = element;
         System.arraycopy(elements, index, more, index + 1, count - index);
         byte[] key = element.order();
+        assert (index == 0 || Arrays.compareUnsigned(key(index - 1), key) < 0)
+                        && (index == count || Arrays.compareUnsigned(key, key(index)) < 0)
+                : "a leaf is in order";
         return count > 1 && fits(key)
                 ? new Leaf<>(prefix, inserted(heads, index, head(key)), more)
                 : of(more);

@@ -92,6 +92,7 @@ final class ChainTable {
                 split();
             }
         }
+        assert size <= buckets || buckets >= MOST_BUCKETS : "the table grows with its keys";
     }
 
     /// Divides a bucket between itself and a new one.

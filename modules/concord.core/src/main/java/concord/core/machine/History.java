@@ -80,6 +80,7 @@ final class History {
 
     /// Adds the record of the next revision.
     void add(RevisionRecord step) {
+        assert step.revision == newest + 1 : "a change takes exactly one revision";
         RevisionRecord[] slots = ring;
         if (step.revision - forgotten >= slots.length) {
             slots = grown(slots);
@@ -175,6 +176,8 @@ final class History {
     }
 
     private void reclaim(RevisionRecord step, Entries entries) {
+        assert step.revision <= floor && !pins.isBefore(step.revision)
+                : "only compacted revisions are reclaimed, and none that a reader has pinned";
         unforgottenBytes -= step.bytes();
         for (int i = 0; i < step.size(); i++) {
             entries.forgetBefore(step.chain(i), step.version(i));

@@ -26,6 +26,11 @@ final class Pins {
         counts.computeIfPresent(revision, (_, count) -> count == 1 ? null : count - 1);
     }
 
+    /// Whether a revision before this one is pinned.
+    synchronized boolean isBefore(long revision) {
+        return !counts.isEmpty() && counts.firstKey() < revision;
+    }
+
     /// Advances the reclamation horizon toward `before`, stopping at the oldest pin.
     ///
     /// @return the oldest revision that must stay intact

@@ -153,6 +153,7 @@ final class SecondaryIndex {
                 heldBytes -= IndexedValues.postingBytes(value, chain.order().length);
             }
         }
+        assert heldBytes >= 0 : "a posting is removed once";
     }
 
     /// Returns the posting that places a version in the results of a span: that of its lowest value

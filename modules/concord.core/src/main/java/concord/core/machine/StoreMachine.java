@@ -292,7 +292,7 @@ public final class StoreMachine implements Machine {
             pending.answer(state.interpreter.apply(pending.command()));
             state = state.successor;
         }
-        tell(state);
+        advance(state);
     }
 
     @Override
@@ -311,7 +311,7 @@ public final class StoreMachine implements Machine {
             state = state.successor;
             count++;
         }
-        tell(state);
+        advance(state);
         return count;
     }
 
@@ -333,6 +333,13 @@ public final class StoreMachine implements Machine {
         state.progress.enter(at);
         state.expiry.expire();
         return state;
+    }
+
+    /// Publishes the state after an entry.
+    private void advance(State state) {
+        assert state.progress.time() >= published.time : "log time never goes back";
+        assert state.progress.revision() >= published.counts.revision : "revisions never go back";
+        tell(state);
     }
 
     private void tell(State state) {
@@ -410,7 +417,7 @@ public final class StoreMachine implements Machine {
         State state = published.state;
         state.beginHistory(
                 state.progress.revision(), Math.max(wallClockMillis, state.progress.time()));
-        tell(state);
+        advance(state);
     }
 
     @Override

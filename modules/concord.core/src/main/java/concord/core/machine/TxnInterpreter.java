@@ -57,6 +57,7 @@ final class TxnInterpreter {
     private Reply transact(Txn txn) {
         endExpiredLeases(txn);
         Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time(), state.work);
+        assert writer.pending() == 0 : "all compares precede all operations";
         List<Operation> steps = branch.steps();
         List<Chain> written = new ArrayList<>();
         for (Operation step : steps) {

@@ -63,6 +63,8 @@ final class Writer {
 
     /// Installs a key's next version, which must link to the result of [#behind].
     void write(StoredKey key, @Nullable Chain chain, Version version) {
+        assert version.since() == revision() && version.since() > published
+                : "a write is invisible until its revision is published";
         if (chain == null) {
             note(entries.add(key, version), null);
             return;

@@ -299,6 +299,7 @@ public final class LogMachine extends BaseStateMachine
         TermIndex at = TermIndex.valueOf(proto);
         @Nullable LogEntry entry = null;
         try {
+            assert !isPartial : "nothing is applied after an entry that has failed";
             ByteString data = proto.getStateMachineLogEntry().getLogData();
             entry = LogEntry.read(data.asReadOnlyByteBuffer());
             long start = System.nanoTime();

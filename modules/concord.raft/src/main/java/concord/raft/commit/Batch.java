@@ -37,6 +37,8 @@ public final class Batch {
 
     /// Assigns the batch its session and sequence number.
     void number(long session, long place) {
+        assert sequence == 0 || LogEntry.read(ByteBuffer.wrap(entry)).origin().session() < session
+                : "a batch keeps its number within a session (dissertation, §6.3)";
         if (sent) {
             entry = entry.clone();
         }
