@@ -35,13 +35,17 @@ final class PatternSize {
                     """,
                     Pattern.COMMENTS | Pattern.DOTALL);
 
+    /// One character of a class, with all digits of its escape: a digit that was left over would
+    /// begin a range, and so move the end of the class.
+    private static final String CHARACTER = "(?:\\\\x(?:\\{[^}]*+}|..) | \\\\[0-7]{1,3} | \\\\?.)";
+
     /// A member of a character class: a named class, or one character or a range of them.
     private static final Pattern MEMBER =
             Pattern.compile(
                     """
-                    \\[:.*?:] | \\\\[pP](?:\\{[^}]*+}|.) | \\\\[dDsSwW]
-                    | (?:\\\\x\\{[^}]*+} | \\\\?.) (?:-(?!]) (?:\\\\x\\{[^}]*+} | \\\\?.))?
-                    """,
+                    \\[:.*?:] | \\\\[pP](?:\\{[^}]*+}|.) | \\\\[dDsSwW] | %1$s (?:-(?!]) %1$s)?
+                    """
+                            .formatted(CHARACTER),
                     Pattern.COMMENTS | Pattern.DOTALL);
 
     private PatternSize() {}
