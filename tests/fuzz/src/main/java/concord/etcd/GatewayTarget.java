@@ -8,7 +8,10 @@ import concord.etcd.pb.TxnRequest;
 import concord.etcd.pb.WatchRequest;
 import concord.fuzz.Inputs;
 import concord.fuzz.Target;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /// The JSON of etcd's gateway. Each message that is read equals the one read from its own JSON.
 public final class GatewayTarget implements Target {
@@ -41,7 +44,7 @@ public final class GatewayTarget implements Target {
     }
 
     @Override
-    public void accept(byte[] input) throws InvalidProtocolBufferException {
+    public void accept(byte[] input) throws IOException {
         Message type = TYPES.get(Inputs.way(input, TYPES.size()));
         List<byte[]> messages;
         try {
@@ -56,7 +59,9 @@ public final class GatewayTarget implements Target {
             } catch (InvalidProtocolBufferException tooDeep) {
                 continue; // refused like the same message over gRPC
             }
-            byte[] json = Inputs.utf8(MessageJson.write(message).toString());
+            var written = new ByteArrayOutputStream();
+            MessageJson.write(message, Optional.empty(), written);
+            byte[] json = written.toByteArray();
             Target.require(
                     message.equals(
                             type.getParserForType()

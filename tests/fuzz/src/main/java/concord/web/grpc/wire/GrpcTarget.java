@@ -15,6 +15,7 @@ import io.helidon.http.http2.Http2Exception;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,8 +117,8 @@ public final class GrpcTarget implements Target {
 
     /// The transactions in a stream, up to the end or a refusal.
     private static List<Txn> messages(byte[] bytes, int packet) {
-        MemoryBudget budget = new MemoryBudget(Long.MAX_VALUE / 2);
-        Deframer deframer = new Deframer(MAX_BYTES, budget.share(), true);
+        MemoryBudget budget = new MemoryBudget(Long.MAX_VALUE / 2, Duration.ZERO);
+        Deframer deframer = new Deframer(MAX_BYTES, budget.request(), true);
         List<Txn> found = new ArrayList<>();
         try {
             for (byte[] next : packets(bytes, packet)) {
