@@ -178,7 +178,7 @@ public final class Call {
         end(
                 Refusal.of(
                         ErrorCode.CLUSTER_UNAVAILABLE,
-                        "the client reads too slowly, and others wait for the memory (limits.requests-max-bytes); read faster or request less"));
+                        "the client reads too slowly, and others wait for the memory (limits.requests-max-bytes); read faster or request less. A write may or may not take effect"));
     }
 
     /// Returns the time left until the deadline, if there is one.
