@@ -50,7 +50,6 @@ class DuplexCallsTest {
                     List.of(
                             new Method<>(
                                     LeaseGrpc.getKeepAliveMethod(),
-                                    KeepAliveRequest.parser(),
                                     echo,
                                     Method.Patience.ENDLESS)));
 

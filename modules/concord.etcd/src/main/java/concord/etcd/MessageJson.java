@@ -13,6 +13,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import concord.core.ConcordException;
+import concord.core.spi.RequestParts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -86,9 +87,11 @@ final class MessageJson {
     /// Reads a sequence of objects into encoded messages. An empty body is one empty message.
     static List<byte[]> read(byte[] body, Message empty) {
         List<byte[]> messages = new ArrayList<>();
+        RequestParts parts = new RequestParts();
         try (JsonParser json = JSON.createParser(body)) {
             while (json.nextToken() != null) {
-                messages.add(message(json, empty.newBuilderForType()).toByteArray());
+                parts.addItems(messages.isEmpty() ? 0 : 1);
+                messages.add(message(json, empty.newBuilderForType(), parts).toByteArray());
             }
         } catch (IOException | IllegalArgumentException e) {
             throw new ConcordException.InvalidRequest(
@@ -100,7 +103,8 @@ final class MessageJson {
         return messages.isEmpty() ? List.of(new byte[0]) : messages;
     }
 
-    private static Message message(JsonParser json, Message.Builder builder) throws IOException {
+    private static Message message(JsonParser json, Message.Builder builder, RequestParts parts)
+            throws IOException {
         require(json.isExpectedStartObjectToken(), "an object");
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             FieldDescriptor field = field(builder, name);
@@ -109,7 +113,7 @@ final class MessageJson {
                 continue;
             }
             try {
-                set(json, builder, field);
+                set(json, builder, field, parts);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
             }
@@ -124,22 +128,25 @@ final class MessageJson {
                 .orElse(null);
     }
 
-    private static void set(JsonParser json, Message.Builder builder, FieldDescriptor field)
+    private static void set(
+            JsonParser json, Message.Builder builder, FieldDescriptor field, RequestParts parts)
             throws IOException {
         if (!field.isRepeated()) {
-            builder.setField(field, value(json, builder, field));
+            builder.setField(field, value(json, builder, field, parts));
             return;
         }
         require(json.isExpectedStartArrayToken(), "an array");
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            builder.addRepeatedField(field, value(json, builder, field));
+            parts.addItems(1);
+            builder.addRepeatedField(field, value(json, builder, field, parts));
         }
     }
 
-    private static Object value(JsonParser json, Message.Builder builder, FieldDescriptor field)
+    private static Object value(
+            JsonParser json, Message.Builder builder, FieldDescriptor field, RequestParts parts)
             throws IOException {
         if (field.getType() == FieldDescriptor.Type.MESSAGE) {
-            return message(json, builder.newBuilderForField(field));
+            return message(json, builder.newBuilderForField(field), parts);
         }
         require(json.currentToken().isScalarValue(), "a single value");
         String text = json.getText();

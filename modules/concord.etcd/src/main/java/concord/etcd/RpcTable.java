@@ -1,7 +1,6 @@
 package concord.etcd;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import concord.core.ConcordException;
 import concord.etcd.pb.Acknowledged;
 import concord.web.grpc.wire.Call;
@@ -91,7 +90,6 @@ final class RpcTable {
             return add(name, path, empty, MethodType.BIDI_STREAMING, logic);
         }
 
-        @SuppressWarnings("unchecked") // a message has a parser of its own type
         private <Q extends Message> Service add(
                 String name,
                 String path,
@@ -110,12 +108,7 @@ final class RpcTable {
                     type == MethodType.BIDI_STREAMING
                             ? Method.Patience.ENDLESS
                             : Method.Patience.A_MINUTE;
-            var parser = (Parser<Q>) empty.getParserForType();
-            rpcs.add(
-                    new Rpc(
-                            prefix + path,
-                            empty,
-                            new Method<>(descriptor, parser, logic, patience)));
+            rpcs.add(new Rpc(prefix + path, empty, new Method<>(descriptor, logic, patience)));
             return this;
         }
     }

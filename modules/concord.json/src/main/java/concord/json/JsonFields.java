@@ -17,6 +17,9 @@ import java.util.TreeSet;
 /// @param all the fields by their names
 public record JsonFields(String where, Map<String, JsonSlice> all) {
 
+    /// Far more than any object of a request has, other than a value.
+    static final int REQUEST_FIELDS_MAX = 100;
+
     /// The fields of the object that a text is.
     ///
     /// @param utf8 the text
@@ -24,8 +27,18 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
     /// @param form how it has to look, for the messages
     /// @throws ConcordException.InvalidRequest when it is not one JSON object
     public static JsonFields read(byte[] utf8, String what, String form) {
+        return read(utf8, what, form, Integer.MAX_VALUE);
+    }
+
+    /// Like [#read], for the body of a request, which has few fields.
+    public static JsonFields request(byte[] utf8, String form) {
+        return read(utf8, "the body", form, REQUEST_FIELDS_MAX);
+    }
+
+    private static JsonFields read(byte[] utf8, String what, String form, int most) {
         JsonFields fields = new JsonFields(what, new LinkedHashMap<>());
-        JsonText.read(utf8, what, form, parser -> fields.read(parser, ByteBuffer.wrap(utf8), ""));
+        JsonText.read(
+                utf8, what, form, parser -> fields.read(parser, ByteBuffer.wrap(utf8), "", most));
         return fields;
     }
 
@@ -37,19 +50,24 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
     }
 
     /// The fields of an object within a text, whose syntax is known to be right.
-    static JsonFields of(JsonSlice object) {
+    static JsonFields of(JsonSlice object, int most) {
         JsonFields fields = new JsonFields(object.path(), new LinkedHashMap<>());
         JsonText.again(
                 object,
                 parser -> {
                     parser.nextToken();
-                    fields.read(parser, object.bytes(), object.path() + ".");
+                    fields.read(parser, object.bytes(), object.path() + ".", most);
                 });
         return fields;
     }
 
-    private void read(JsonParser parser, ByteBuffer within, String before) throws IOException {
+    private void read(JsonParser parser, ByteBuffer within, String before, int most)
+            throws IOException {
         while (parser.nextToken() != JsonToken.END_OBJECT) {
+            if (all.size() == most) {
+                throw new ConcordException.InvalidRequest(
+                        where + " has more than " + most + " fields; no request has so many");
+            }
             String name = parser.currentName();
             parser.nextToken();
             all.put(name, JsonSlice.current(parser, within, before + name));

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
 import concord.core.Value;
+import concord.core.spi.RequestParts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /// The bytes of one value in a JSON document. They are stored as they are, so no digit is lost.
 ///
@@ -61,6 +63,15 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
     /// The JSON value, as it is written.
     public Value value() {
         return Value.json(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+    }
+
+    /// Like [#value], for a part of a request that is about to be parsed as a tree.
+    ///
+    /// @throws ConcordException.InvalidRequest if the request has too much of that
+    public Value predicate(RequestParts parts) {
+        Value value = value();
+        parts.addPredicate(value.length());
+        return value;
     }
 
     /// The JSON value as a tree.
@@ -128,26 +139,52 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
     /// @param form the expected form, for the message
     /// @throws ConcordException.InvalidRequest if it is not an object
     public JsonFields object(String form) {
+        return object(form, Integer.MAX_VALUE);
+    }
+
+    /// Like [#object], for a part of a request, which has few fields.
+    public JsonFields part(String form) {
+        return object(form, JsonFields.REQUEST_FIELDS_MAX);
+    }
+
+    private JsonFields object(String form, int most) {
         if (first != JsonToken.START_OBJECT) {
             throw refused("must be an object: " + form);
         }
-        return JsonFields.of(this);
+        return JsonFields.of(this, most);
     }
 
     /// The value as an array.
     ///
     /// @throws ConcordException.InvalidRequest if it is not an array
     public List<JsonSlice> list() {
+        return read(item -> item);
+    }
+
+    /// Like [#list], for a list of a request. Each item is counted and decoded before the next is
+    /// looked at.
+    ///
+    /// @throws ConcordException.BatchTooLarge if the request has too many items
+    public <T> List<T> items(RequestParts parts, Function<JsonSlice, T> decode) {
+        return read(item -> {
+            parts.addItems(1);
+            return decode.apply(item);
+        });
+    }
+
+    private <T> List<T> read(Function<JsonSlice, T> decode) {
         if (first != JsonToken.START_ARRAY) {
             throw refused("must be an array");
         }
-        List<JsonSlice> items = new ArrayList<>();
+        List<T> items = new ArrayList<>();
         JsonText.again(
                 this,
                 parser -> {
                     parser.nextToken();
                     while (parser.nextToken() != JsonToken.END_ARRAY) {
-                        items.add(current(parser, bytes, path + "[" + items.size() + "]"));
+                        items.add(
+                                decode.apply(
+                                        current(parser, bytes, path + "[" + items.size() + "]")));
                     }
                 });
         return items;

@@ -24,10 +24,12 @@ import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Written;
+import concord.core.spi.RequestParts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// A transaction as JSON: its compares and operations are read, its results are written.
@@ -42,31 +44,33 @@ public final class TxnFields {
     private static final String TARGETS =
             "exists, value, version, mod_revision, create_revision, lease or field";
 
+    private final RequestParts parts = new RequestParts();
+
     private TxnFields() {}
 
     /// The transaction that these fields make.
     ///
     /// @throws concord.core.ConcordException.InvalidRequest when they make none
     public static Txn read(JsonFields body) {
-        return read(body, 1);
+        return new TxnFields().read(body, 1);
     }
 
-    private static Txn read(JsonFields body, int depth) {
+    private Txn read(JsonFields body, int depth) {
         body.only(Set.of("compare", "success", "failure", "idempotency_key"));
         return new Txn(
-                list(body, "compare").stream().map(TxnFields::compare).toList(),
-                list(body, "success").stream().map(it -> operation(it, depth)).toList(),
-                list(body, "failure").stream().map(it -> operation(it, depth)).toList(),
+                list(body, "compare", this::compare),
+                list(body, "success", it -> operation(it, depth)),
+                list(body, "failure", it -> operation(it, depth)),
                 body.given("idempotency_key").map(JsonSlice::text));
     }
 
-    private static List<JsonSlice> list(JsonFields body, String name) {
-        return body.optional(name).map(JsonSlice::list).orElse(List.of());
+    private <T> List<T> list(JsonFields body, String name, Function<JsonSlice, T> decode) {
+        return body.optional(name).map(it -> it.items(parts, decode)).orElse(List.of());
     }
 
-    private static Txn.Compare compare(JsonSlice item) {
+    private Txn.Compare compare(JsonSlice item) {
         JsonFields fields =
-                item.object("{\"key\": …, \"target\": …, \"op\": …, \"value\": …}")
+                item.part("{\"key\": …, \"target\": …, \"op\": …, \"value\": …}")
                         .only(Set.of(KEY, "target", "path", "op", "value"));
         JsonSlice target = fields.required("target");
         Comparison op = comparison(fields);
@@ -82,7 +86,9 @@ public final class TxnFields {
                     case "field" ->
                             new Condition.Where(
                                     new Predicate.Compare(
-                                            fields.required("path").text(), op, value.value()));
+                                            fields.required("path").text(),
+                                            op,
+                                            value.predicate(parts)));
                     default -> throw target.mustBe(TARGETS);
                 };
         return new Txn.Compare(key(fields), condition);
@@ -105,15 +111,16 @@ public final class TxnFields {
         return Comparison.ofSign(op.text()).orElseThrow(() -> op.mustBe("=, !=, <, <=, > or >="));
     }
 
-    private static Operation operation(JsonSlice item, int depth) {
+    private Operation operation(JsonSlice item, int depth) {
         String form = "{\"put\": {…}} or with get, delete, touch, range, delete_range or txn";
-        JsonFields fields = item.object(form);
+        JsonFields fields = item.part(form);
         if (fields.all().size() != 1) {
             throw item.refused("must have one field: " + form);
         }
         String name = fields.all().keySet().iterator().next();
         JsonSlice what = fields.required(name);
-        JsonFields details = what.object("{\"key\": …}");
+        JsonFields details = what.part("{\"key\": …}");
+        var _ = details.optional(ConditionFields.WHERE).map(it -> it.predicate(parts));
         return switch (name) {
             case "put" -> PutFields.put(key(details), details, PutFields.KEYED_FIELDS);
             case "get" -> Get.of(key(details.only(Set.of(KEY))));

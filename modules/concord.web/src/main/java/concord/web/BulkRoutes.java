@@ -17,15 +17,14 @@ import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Written;
+import concord.core.spi.RequestParts;
 import concord.json.EntryJson;
 import concord.json.JsonFields;
 import concord.json.JsonOutput;
-import concord.json.JsonSlice;
 import concord.json.PutFields;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,12 +118,8 @@ final class BulkRoutes {
 
     private List<Mutation<?>> operations(
             Exchange exchange, String form, Function<JsonFields, Mutation<?>> read) {
-        List<Mutation<?>> operations = new ArrayList<>();
         JsonFields body = stores.json(exchange, form).only(Set.of(OPERATIONS));
-        for (JsonSlice item : body.required(OPERATIONS).list()) {
-            operations.add(read.apply(item.object(form)));
-        }
-        return operations;
+        return body.required(OPERATIONS).items(new RequestParts(), it -> read.apply(it.part(form)));
     }
 
     private static Key key(JsonFields fields) {
@@ -132,7 +127,7 @@ final class BulkRoutes {
     }
 
     private static List<Key> keys(JsonFields body) {
-        return body.required(KEYS).list().stream().map(it -> Key.of(it.text())).toList();
+        return body.required(KEYS).items(new RequestParts(), it -> Key.of(it.text()));
     }
 
     /// If a key occurs more than once, its last result is reported.

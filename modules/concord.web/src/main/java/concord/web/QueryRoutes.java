@@ -8,6 +8,7 @@ import concord.core.Query;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.spi.RequestParts;
 import concord.json.EntryJson;
 import concord.json.JsonFields;
 import concord.json.Ranges;
@@ -84,7 +85,8 @@ final class QueryRoutes {
     private Query query(Exchange exchange) {
         JsonFields fields = stores.json(exchange, FORM);
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
-        fields.all().forEach((name, slice) -> tree.set(name, slice.tree()));
+        RequestParts parts = new RequestParts();
+        fields.all().forEach((name, slice) -> tree.set(name, slice.predicate(parts).json()));
         tree.remove("cursor");
         Query query = Query.parse(Value.json(tree).toString());
         return fields.given("cursor")

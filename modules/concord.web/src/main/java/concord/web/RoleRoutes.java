@@ -6,6 +6,7 @@ import concord.core.auth.AccessRole;
 import concord.core.auth.AccessRoles;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
+import concord.core.spi.RequestParts;
 import concord.json.JsonFields;
 import concord.json.JsonOutput;
 import concord.json.JsonSlice;
@@ -67,16 +68,17 @@ final class RoleRoutes {
 
     private Answer put(Exchange exchange) {
         JsonFields body = stores.json(exchange, FORM).only(Set.of(NAME, GRANTS));
-        List<Grant> grants = body.required(GRANTS).list().stream().map(RoleRoutes::grant).toList();
+        RequestParts parts = new RequestParts();
+        List<Grant> grants = body.required(GRANTS).items(parts, it -> grant(it, parts));
         AccessRole role = new AccessRole(body.required(NAME).text(), grants);
         roles(exchange).put(role);
         return Answer.ok(data -> write(data, role));
     }
 
-    private static Grant grant(JsonSlice item) {
-        JsonFields fields = item.object(GRANT_FORM).only(Set.of(PERMISSIONS, PREFIX));
+    private static Grant grant(JsonSlice item, RequestParts parts) {
+        JsonFields fields = item.part(GRANT_FORM).only(Set.of(PERMISSIONS, PREFIX));
         Set<Permission> permissions = EnumSet.noneOf(Permission.class);
-        fields.required(PERMISSIONS).list().forEach(each -> permissions.add(permission(each)));
+        permissions.addAll(fields.required(PERMISSIONS).items(parts, RoleRoutes::permission));
         String prefix = fields.required(PREFIX).text();
         return new Grant(
                 permissions, prefix.isEmpty() ? Optional.empty() : Optional.of(Key.of(prefix)));

@@ -76,7 +76,6 @@ final class Stores {
 
     /// Parses a JSON body whose content type has already been checked.
     JsonFields body(Exchange exchange, String form) {
-        return JsonFields.read(
-                exchange.body(valueMaxBytes + HttpEndpoint.ENVELOPE_BYTES), "the body", form);
+        return JsonFields.request(exchange.body(valueMaxBytes + HttpEndpoint.ENVELOPE_BYTES), form);
     }
 }

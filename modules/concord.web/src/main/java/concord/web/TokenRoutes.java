@@ -5,6 +5,7 @@ import concord.core.auth.IssuedToken;
 import concord.core.auth.Secrets;
 import concord.core.auth.Token;
 import concord.core.auth.Tokens;
+import concord.core.spi.RequestParts;
 import concord.json.JsonFields;
 import concord.json.JsonOutput;
 import concord.json.JsonSlice;
@@ -63,7 +64,7 @@ final class TokenRoutes {
     private Answer create(Exchange exchange) {
         JsonFields body = stores.json(exchange, FORM).only(Set.of(NAME, ROLES, TTL));
         String name = body.required(NAME).text();
-        List<String> roles = body.required(ROLES).list().stream().map(JsonSlice::text).toList();
+        List<String> roles = body.required(ROLES).items(new RequestParts(), JsonSlice::text);
         Optional<JsonSlice> ttl = body.given(TTL);
         Tokens tokens = tokens(exchange);
         IssuedToken issued =

@@ -11,6 +11,7 @@ import concord.core.command.Writes;
 import concord.core.query.PredicateSize;
 import concord.core.spi.Engine;
 import concord.core.spi.Proposal;
+import concord.core.spi.RequestParts;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -22,7 +23,7 @@ import java.util.function.LongSupplier;
 public record Limits(long own, LongSupplier common, int batchMax) {
 
     /// Every member decodes all branches of a transaction, also those that are not taken.
-    static final int PARTS_MAX = 300_000;
+    static final int PARTS_MAX = RequestParts.ITEMS_MAX;
 
     static Limits of(Settings settings, Engine engine) {
         return new Limits(

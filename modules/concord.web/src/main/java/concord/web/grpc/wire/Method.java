@@ -1,10 +1,11 @@
 package concord.web.grpc.wire;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.Parser;
 import concord.core.ErrorCode;
 import io.grpc.MethodDescriptor;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -12,16 +13,12 @@ import java.util.function.Consumer;
 /// A gRPC method and its handler.
 ///
 /// @param descriptor the method's name, type and message types
-/// @param parser parses requests
 /// @param handler handles requests
 /// @param patience how long to wait for a stalled client
 /// @param <Q> the request type
 /// @param <R> the response type
 public record Method<Q extends MessageLite, R extends MessageLite>(
-        MethodDescriptor<Q, R> descriptor,
-        Parser<Q> parser,
-        Logic<Q, R> handler,
-        Patience patience) {
+        MethodDescriptor<Q, R> descriptor, Logic<Q, R> handler, Patience patience) {
 
     /// The two ways to implement a method.
     ///
@@ -74,17 +71,15 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
     /// A method with a stream of responses.
     public static <Q extends MessageLite, R extends MessageLite> Method<Q, R> streamed(
             MethodDescriptor<Q, R> descriptor, Patience patience, Handler<Q, R> handler) {
-        return new Method<>(descriptor, parser(descriptor), handler, patience);
+        return new Method<>(descriptor, handler, patience);
     }
 
-    @SuppressWarnings("unchecked") // the prototype of Q has a parser of Q
-    private static <Q extends MessageLite> Parser<Q> parser(MethodDescriptor<Q, ?> descriptor) {
-        var requests = (MethodDescriptor.PrototypeMarshaller<Q>) descriptor.getRequestMarshaller();
-        Q prototype = requests.getMessagePrototype();
-        if (prototype == null) {
+    private static Message prototype(MethodDescriptor<?, ?> descriptor) {
+        var requests = (MethodDescriptor.PrototypeMarshaller<?>) descriptor.getRequestMarshaller();
+        if (!(requests.getMessagePrototype() instanceof Message prototype)) {
             throw new IllegalArgumentException(descriptor + " does not use protobuf messages");
         }
-        return (Parser<Q>) prototype.getParserForType();
+        return prototype;
     }
 
     boolean clientStreams() {
@@ -126,10 +121,16 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
         ((Duplex<Q, R>) handler).serve(call, inbox, answers);
     }
 
-    private Q parse(byte[] request) {
+    /// Drops unknown fields, which would take fifty times their size.
+    @SuppressWarnings("unchecked") // the prototype of Q has a parser of Q
+    Q parse(byte[] request) {
+        Message prototype = prototype(descriptor);
         try {
-            return parser.parseFrom(request);
-        } catch (InvalidProtocolBufferException e) {
+            MessageParts.check(request, prototype);
+            return (Q)
+                    DiscardUnknownFieldsParser.wrap(prototype.getParserForType())
+                            .parseFrom(request);
+        } catch (IOException e) {
             throw Refusal.of(
                             ErrorCode.INVALID_REQUEST,
                             "malformed request message for "

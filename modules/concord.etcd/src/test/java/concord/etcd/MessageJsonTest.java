@@ -1,0 +1,22 @@
+package concord.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import concord.core.ConcordException;
+import concord.etcd.pb.TxnRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MessageJsonTest {
+
+    @Test
+    void a_body_of_too_many_items_or_messages_is_refused() {
+        for (String body :
+                List.of("{\"success\":[" + "{},".repeat(300_000) + "{}]}", "{}".repeat(300_002))) {
+            assertThrows(
+                    ConcordException.BatchTooLarge.class,
+                    () -> MessageJson.read(body.getBytes(UTF_8), TxnRequest.getDefaultInstance()));
+        }
+    }
+}
