@@ -65,6 +65,34 @@ class RebuiltMemberTest {
         }
     }
 
+    /// A follower that has installed the leader's snapshot has no segment until the next entry.
+    @Test
+    void aVoterThatAnEarlierReleaseAddedStartsFromASnapshotAlone() throws IOException {
+        Path group;
+        try (Concord n1 = Concord.open(settings(1, "n1@" + address(1)))) {
+            CompletableFuture<Concord> second = opening(settings(2, both()));
+            n1.cluster().add("n2", address(2));
+            try (Concord n2 = second.join()) {
+                Durable.fill(n2.store(), "fill", 5, 1 << 20); // for a snapshot at the close
+                n2.store().put("x", Value.of("new"));
+            }
+            group = directory.resolve("n2/raft").resolve(n1.cluster().identity().id());
+        }
+        assertTrue(Files.exists(Durable.only(group.resolve("sm"), "snapshot")));
+        while (hasLog(group)) {
+            Files.delete(Durable.only(group.resolve("current"), "log_"));
+        }
+        Path formation = directory.resolve("n2/formation");
+        Files.writeString(
+                formation, Files.readString(formation).replaceAll(",\"joinedAt\":\\d+", ""));
+
+        CompletableFuture<Concord> opening = opening(settings(1, both()));
+        try (Concord n2 = Concord.open(settings(2, both()));
+                Concord _ = opening.join()) {
+            assertEquals(Value.of("new"), x(n2));
+        }
+    }
+
     private static Value x(Concord member) {
         return member.store().reading(Consistency.STRONG).get("x").orElseThrow().value();
     }

@@ -65,7 +65,7 @@ record Segments(Path directory, List<Segment> all) {
                         : new Segment(path, Long.parseLong(name.group(1)), Segment.OPEN));
     }
 
-    /// Whether the log has every entry from the first on.
+    /// Whether the log has every entry from the first on. An installed snapshot can leave none.
     boolean isUnpurged() {
         long next = 0;
         for (Segment segment : all) {
@@ -74,7 +74,7 @@ record Segments(Path directory, List<Segment> all) {
             }
             next = segment.last + 1;
         }
-        return true;
+        return !all.isEmpty();
     }
 
     /// Checks that the log continues from the state without a gap. Ratis does not check, and would
