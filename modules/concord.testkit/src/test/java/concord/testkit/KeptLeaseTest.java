@@ -10,6 +10,8 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.recipe.KeptLease;
 import concord.core.recipe.Lock;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -71,5 +73,37 @@ class KeptLeaseTest {
             assertTrue(told.await(20, TimeUnit.SECONDS));
             assertFalse(held.isHeld());
         }
+    }
+
+    @Test
+    void aLockIsKeptAlthoughBothCallsOfEachRenewalAreSlow() {
+        Duration ttl = Duration.ofSeconds(3);
+        AtomicInteger renewals = new AtomicInteger();
+        Store slow =
+                proxy((_, called, arguments) -> {
+                    Thread.sleep(550);
+                    return called.invoke(store, arguments);
+                });
+        Store renewing =
+                proxy((_, called, arguments) -> {
+                    if (!called.getName().equals("timeout")) {
+                        return called.invoke(store, arguments);
+                    }
+                    renewals.incrementAndGet();
+                    return slow;
+                });
+        try (Lock.Held held = new Lock(renewing, "job", ttl).acquire(Duration.ZERO).orElseThrow()) {
+            Await.until(
+                    () -> "the third renewal",
+                    Duration.ofSeconds(20),
+                    () -> renewals.get() >= 3 || !held.isHeld());
+            assertTrue(held.isHeld());
+        }
+    }
+
+    private static Store proxy(InvocationHandler handler) {
+        return (Store)
+                Proxy.newProxyInstance(
+                        Store.class.getClassLoader(), new Class<?>[] {Store.class}, handler);
     }
 }

@@ -129,7 +129,7 @@ public final class KeptLease implements AutoCloseable {
             return;
         }
         long limit = Math.max(SHORTEST_CALL_NANOS, Math.min(periodNanos, left()));
-        long pause = periodNanos;
+        long next = asked + periodNanos; // the time of slow calls is part of the period
         try {
             Store hurried = store.timeout(Duration.ofNanos(limit));
             hurried.leases().keepAlive(lease.id());
@@ -141,10 +141,10 @@ public final class KeptLease implements AutoCloseable {
         } catch (ConcordException.NotFound e) {
             lose();
         } catch (ConcordException e) {
-            pause = periodNanos / 4; // the lease may outlast the outage
+            next = System.nanoTime() + periodNanos / 4; // the lease may outlast the outage
         }
         if (isHeld()) {
-            renewal = Background.after(pause, this::renew);
+            renewal = Background.after(next - System.nanoTime(), this::renew);
         }
     }
 
