@@ -4,7 +4,6 @@ import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
-import concord.core.spi.Background;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Machine;
@@ -13,6 +12,7 @@ import concord.core.spi.Observer;
 import concord.core.spi.Origin;
 import concord.core.spi.Proposal;
 import concord.core.spi.Surroundings;
+import concord.core.spi.VitalThreads;
 import concord.raft.apply.LogClock;
 import concord.raft.apply.LogListener;
 import concord.raft.apply.LogMachine;
@@ -360,7 +360,7 @@ final class RaftEngine implements Engine, LogListener {
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "periodic maintenance failed", e);
         } catch (Error e) { // the executor would end the schedule without a word
-            new Background(this::stop).died(Thread.currentThread(), e);
+            new VitalThreads(this::stop).died(Thread.currentThread(), e);
         }
     }
 

@@ -3,10 +3,10 @@ package concord.core.backup;
 import concord.core.Backup;
 import concord.core.Role;
 import concord.core.Settings;
-import concord.core.spi.Background;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Surroundings;
+import concord.core.spi.VitalThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -49,7 +49,7 @@ public final class BackupSchedule implements AutoCloseable {
         this.thread =
                 interval.isZero()
                         ? null
-                        : new Background(engine::stop)
+                        : new VitalThreads(engine::stop)
                                 .thread("concord-backup")
                                 .start(() -> run(interval));
     }

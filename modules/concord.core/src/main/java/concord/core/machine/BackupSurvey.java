@@ -24,7 +24,7 @@ public final class BackupSurvey implements SnapshotSection {
         InputStream open() throws IOException;
     }
 
-    /// No store reaches a higher revision.
+    /// No store reaches a higher revision, and no key a higher version.
     private static final long REVISION_MAX = 1L << 53;
 
     private final State state = new State();
@@ -51,7 +51,7 @@ public final class BackupSurvey implements SnapshotSection {
                 new BackupSurvey(
                         file,
                         (key, version) -> {
-                            check(key, Objects.requireNonNull(version.value), valueMaxBytes);
+                            check(key, version, valueMaxBytes);
                             return key.length() + version.heldBytes();
                         });
         long bytes = entries.bytes + entries.state.heldBytes();
@@ -63,7 +63,11 @@ public final class BackupSurvey implements SnapshotSection {
                                 .bytes;
     }
 
-    private static void check(StoredKey key, StoredValue value, long maxBytes) {
+    private static void check(StoredKey key, Version version, long maxBytes) {
+        StoredValue value = Objects.requireNonNull(version.value);
+        if (version.version > REVISION_MAX) {
+            throw new ConcordException.Damaged("the version of a key is too high");
+        }
         if (value.length() > maxBytes) {
             throw new ConcordException.ValueTooLarge(
                     "key '"

@@ -8,9 +8,9 @@ import concord.core.command.Reply;
 import concord.core.machine.HistoryBounds;
 import concord.core.machine.Pending;
 import concord.core.machine.StoreMachine;
-import concord.core.spi.Background;
 import concord.core.spi.Engine;
 import concord.core.spi.MemoryBounds;
+import concord.core.spi.VitalThreads;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -51,7 +51,7 @@ public final class Ticker implements AutoCloseable {
                         settings.get(Settings.HISTORY_REVISIONS),
                         settings.get(Settings.HISTORY_AGE).toMillis(),
                         own.historyBytes());
-        this.thread = new Background(engine::stop).thread("concord-tick").unstarted(this::run);
+        this.thread = new VitalThreads(engine::stop).thread("concord-tick").unstarted(this::run);
         machine.onApplied(this::applied);
         thread.start();
     }

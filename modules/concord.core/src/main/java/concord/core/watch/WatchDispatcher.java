@@ -6,7 +6,7 @@ import concord.core.Range;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.machine.StoreMachine;
-import concord.core.spi.Background;
+import concord.core.spi.VitalThreads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,10 +42,10 @@ public final class WatchDispatcher implements AutoCloseable {
     private long position;
 
     /// Starts the dispatcher thread.
-    public WatchDispatcher(StoreMachine machine, Background background) {
+    public WatchDispatcher(StoreMachine machine, VitalThreads threads) {
         this.machine = machine;
         this.position = machine.counts().revision();
-        this.thread = background.thread("concord-hub").unstarted(this::run);
+        this.thread = threads.thread("concord-hub").unstarted(this::run);
         machine.onApplied(() -> {
             if (watched) {
                 LockSupport.unpark(thread);

@@ -8,8 +8,8 @@ import concord.core.ConcordException;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.snapshot.SnapshotFormat;
-import concord.core.spi.Background;
 import concord.core.spi.Position;
+import concord.core.spi.VitalThreads;
 import concord.core.watch.WatchDispatcher;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +43,7 @@ class SkippedRevisionsTest {
     @Timeout(60)
     void whoWatchesIsCutOffAtOnceHoweverManyRevisionsAreLeftOut() throws IOException {
         StoreMachine machine = new StoreMachine();
-        try (WatchDispatcher hub = new WatchDispatcher(machine, new Background((_, _) -> {}))) {
+        try (WatchDispatcher hub = new WatchDispatcher(machine, new VitalThreads((_, _) -> {}))) {
             Watcher watcher = hub.watch(Watch.all());
             assertTrue(watcher.poll(Duration.ofMillis(1)).isEmpty());
             machine.restore(new ByteArrayInputStream(image(FAR)));

@@ -22,9 +22,9 @@ import concord.core.backup.LocalBackups;
 import concord.core.face.StoreFace;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
-import concord.core.spi.Background;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
+import concord.core.spi.VitalThreads;
 import concord.core.watch.WatchDispatcher;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +57,7 @@ class LocalStoreTest {
                 new LocalHandler(
                         machine,
                         calls,
-                        new WatchDispatcher(machine, new Background((_, _) -> {})),
+                        new WatchDispatcher(machine, new VitalThreads((_, _) -> {})),
                         new Compressor(settings),
                         settings,
                         new LocalBackups(

@@ -96,11 +96,15 @@ final class MemberResolver extends NameResolverProvider implements AutoCloseable
 
         @Override
         public void refresh() {
-            Thread.startVirtualThread(() -> {
-                ResolutionResult found =
-                        ResolutionResult.newBuilder().setAddressesOrError(find()).build();
-                args.getSynchronizationContext().execute(() -> tell(found));
-            });
+            // Not virtual: an application that computes on all carriers would keep members apart.
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("concord-resolve")
+                    .start(() -> {
+                        ResolutionResult found =
+                                ResolutionResult.newBuilder().setAddressesOrError(find()).build();
+                        args.getSynchronizationContext().execute(() -> tell(found));
+                    });
         }
 
         private void tell(ResolutionResult found) {

@@ -71,7 +71,10 @@ public final class ResolvingServices implements GrpcServices {
     /// retransmits at growing intervals, up to minutes. Closing the old connection can take
     /// seconds, so it runs in the background.
     public void reconnect(String id) {
-        Thread.startVirtualThread(() -> services.getProxies().resetProxy(RaftPeerId.valueOf(id)));
+        Thread.ofPlatform()
+                .daemon()
+                .name("concord-reconnect")
+                .start(() -> services.getProxies().resetProxy(RaftPeerId.valueOf(id)));
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 /// so, instead of going on with silent watches or keys that never expire.
 ///
 /// @param stop stops the member, with the reason and its cause
-public record Background(BiConsumer<String, Throwable> stop) {
+public record VitalThreads(BiConsumer<String, Throwable> stop) {
 
     /// A daemon thread whose death stops the member.
     public Thread.Builder thread(String name) {
