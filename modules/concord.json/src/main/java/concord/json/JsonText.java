@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import concord.core.ConcordException;
 import concord.core.spi.BrokenJson;
+import concord.core.spi.UniqueNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ final class JsonText {
     /// @throws ConcordException.InvalidRequest when it is not one JSON object
     static void read(byte[] text, String what, String form, Reading fields) {
         BrokenJson.clearMark(text);
-        try (JsonParser parser = FACTORY.createParser(text)) {
+        try (JsonParser parser = UniqueNames.of(FACTORY.createParser(text), text.length)) {
             JsonToken first = parser.nextToken();
             if (first != JsonToken.START_OBJECT) {
                 throw new ConcordException.InvalidRequest(
@@ -73,7 +74,7 @@ final class JsonText {
         ByteBuffer bytes = part.bytes();
         try (JsonParser parser =
                 FACTORY.createParser(bytes.array(), bytes.arrayOffset(), bytes.remaining())) {
-            reading.read(parser);
+            reading.read(parser.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
         } catch (IOException e) {
             throw new UncheckedIOException("JSON that was read once cannot be read again", e);
         }

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import concord.core.ConcordException;
 import concord.core.spi.BrokenJson;
+import concord.core.spi.UniqueNames;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -100,7 +101,7 @@ public final class Json {
     /// @throws ConcordException.InvalidRequest if it is not exactly one JSON value
     public static byte[] minify(String text) {
         String unmarked = text.startsWith("\ufeff") ? text.substring(1) : text;
-        try (JsonParser parser = FACTORY.createParser(unmarked)) {
+        try (JsonParser parser = UniqueNames.of(FACTORY.createParser(unmarked), text.length())) {
             return minify(parser, text.length());
         } catch (JsonProcessingException e) {
             throw notJson(e);
@@ -119,7 +120,8 @@ public final class Json {
 
     /// Validates and minifies a slice of an array.
     public static byte[] minify(byte[] bytes, int from, int length) {
-        try (JsonParser parser = FACTORY.createParser(bytes, from, length)) {
+        try (JsonParser parser =
+                UniqueNames.of(FACTORY.createParser(bytes, from, length), length)) {
             requireUtf8(ByteBuffer.wrap(bytes, from, length).slice());
             requireOneValue(parser);
             return Minified.of(bytes, from, from + length);
