@@ -269,7 +269,7 @@ class CommandsIT {
                 "1|put absent 1 --if-present",
                 "1|delete absent --if-present",
                 "1|touch absent 1m",
-                "2|list --revision 99999999",
+                "2|list --revision 9000000000000000",
                 "1|index drop absent",
                 "1|index lookup absent 1",
                 "1|lease show 99999",

@@ -60,7 +60,8 @@ class EtcdLauncherIT {
                 --max-request-bytes 33554432 --auth-token-ttl 60 --auto-compaction-retention 1
                 --experimental-watch-progress-notify-interval 200ms --quota-backend-bytes 8388608
                 """;
-        try (Server server = etcd(Map.of("CONCORD_DATA_DIR", "overridden"), flags)) {
+        try (Server server =
+                etcd(Map.of("CONCORD_DATA_DIR", "overridden"), flags + "--client-cert-auth")) {
             Etcdctl etcdctl =
                     new Etcdctl(directory, "--endpoints " + server.address() + Etcdctl.TLS);
             assertEquals("OK", etcdctl.run("put k v"));
@@ -80,6 +81,13 @@ class EtcdLauncherIT {
             Server.End end = server.terminate().end();
             assertEquals(0, end.code(), end::err);
             assertTrue(end.err().contains("on this member: --unsafe-no-fsync."), end::err);
+        }
+        // Without the flag, the certificate only admits the connection.
+        try (Server server = etcd(Map.of(), flags)) {
+            Etcdctl etcdctl =
+                    new Etcdctl(directory, "--endpoints " + server.address() + Etcdctl.TLS);
+            var anonymous = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
+            assertTrue(anonymous.toString().contains("user name is empty"), anonymous::toString);
         }
     }
 

@@ -44,7 +44,7 @@ class ImportCirclesTest {
                         names("core.Key core.value.StoredKey"),
                         names("core.Value core.value.StoredValue"),
                         names("core.Predicate core.query.PredicateJson"),
-                        names("core.Query core.query.KeyFilter core.query.QueryJson")),
+                        names("core.Query core.query.QueryJson")),
                 circles(imports()));
     }
 

@@ -68,7 +68,7 @@ class TerminalIT {
         assertTrue(
                 table.matches(
                         """
-                        KEY            REVISION  VERSION  EXPIRES  VALUE
+                        KEY            REVISION +VERSION  EXPIRES  VALUE
                         people/ann     \\d+ +1        -        \\{"age":31\\}
                         people/jürgen  \\d+ +1        -        \\{"age":7\\}
                         """),
