@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.util.RawValue;
+import concord.core.auth.AccessRole;
+import concord.core.auth.AccessRoles;
+import concord.core.auth.Grant;
+import concord.core.auth.Permission;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -236,6 +240,22 @@ class BoundedCommandsTest {
             String backup = large.backups().create().name();
 
             assertThrows(ConcordException.Overloaded.class, () -> small.backups().restore(backup));
+        }
+    }
+
+    @Test
+    void rolesCountTowardsTheLimitOfTheStore() {
+        List<Grant> grants =
+                IntStream.range(0, 100)
+                        .mapToObj(i -> Grant.onPrefix(LONG_KEY + i, Permission.READ))
+                        .toList();
+        try (Concord small = open(Map.of("limits.store-max-bytes", "1MiB"))) {
+            AccessRoles roles = small.access().roles();
+            assertThrows(
+                    ConcordException.Overloaded.class,
+                    () ->
+                            IntStream.range(0, 50)
+                                    .forEach(i -> roles.put(new AccessRole("r" + i, grants))));
         }
     }
 

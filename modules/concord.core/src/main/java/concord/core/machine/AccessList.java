@@ -14,6 +14,8 @@ final class AccessList implements SnapshotSection {
     /// When the next token expires, or [Version#NEVER].
     private long earliest = Version.NEVER;
 
+    private long heldBytes;
+
     /// Returns the current table. Thread-safe.
     AccessTable table() {
         return table;
@@ -21,7 +23,13 @@ final class AccessList implements SnapshotSection {
 
     void set(AccessTable now) {
         earliest = now.earliest();
+        heldBytes = now.heldBytes();
         table = now;
+    }
+
+    /// Estimates the memory used by the table.
+    long heldBytes() {
+        return heldBytes;
     }
 
     /// When the next token expires, or [Version#NEVER].

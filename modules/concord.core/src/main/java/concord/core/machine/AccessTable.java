@@ -28,6 +28,11 @@ public final class AccessTable {
 
     static final AccessTable EMPTY = new AccessTable(new TreeMap<>(), new TreeMap<>());
 
+    /// The estimated memory overhead of a grant, and of a token.
+    private static final int GRANT_BYTES = 128;
+
+    private static final int TOKEN_BYTES = 512;
+
     /// A token with its resolved grants.
     ///
     /// @param token its metadata
@@ -81,6 +86,20 @@ public final class AccessTable {
     /// @throws ConcordException.Damaged if a token refers to an unknown role
     static AccessTable of(SortedMap<String, Known> tokens, SortedMap<String, AccessRole> roles) {
         return new AccessTable(new TreeMap<>(), roles).withTokens(tokens);
+    }
+
+    /// Estimates the memory used by the tokens and roles.
+    long heldBytes() {
+        long bytes = 0;
+        for (AccessRole role : roles.values()) {
+            for (Grant grant : role.grants()) {
+                bytes += GRANT_BYTES + grant.prefix().map(Key::length).orElse(0);
+            }
+        }
+        for (Known known : tokens.values()) {
+            bytes += TOKEN_BYTES + (long) Integer.BYTES * known.grants.size();
+        }
+        return bytes;
     }
 
     /// The token with this hash, or null when there is none.

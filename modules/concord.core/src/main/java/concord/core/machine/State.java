@@ -145,6 +145,7 @@ final class State {
                 + indexes.heldBytes()
                 + leases.heldBytes()
                 + answers.heldBytes()
+                + access.heldBytes()
                 + staging.heldBytes();
     }
 
