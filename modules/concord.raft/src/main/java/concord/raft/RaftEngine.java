@@ -317,6 +317,11 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     @Override
+    public int commandFormat() {
+        return common.now().commandFormat();
+    }
+
+    @Override
     public void stop(String reason, Throwable cause) {
         onFailed(reason, cause);
     }

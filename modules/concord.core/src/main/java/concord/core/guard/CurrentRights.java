@@ -97,7 +97,7 @@ record CurrentRights(Authorizer authorizer, Calls calls) implements Handler {
     /// place, and only a write that is already in progress can outlive its right.
     private Context permitted(Context context) {
         Gate gate = caller().gate();
-        if (gate.takesPermits()) {
+        if (gate.takesPermits(calls.engine())) {
             return context.permitted(gate.permit(caller()));
         }
         calls.awaitBarrierToWrite(context);

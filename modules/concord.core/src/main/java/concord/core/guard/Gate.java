@@ -7,6 +7,7 @@ import concord.core.machine.AccessTable.Known;
 import concord.core.machine.AttributeTable;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Permit;
+import concord.core.spi.Engine;
 import concord.core.spi.Principal;
 import concord.core.value.TokenHash;
 import java.time.Instant;
@@ -59,8 +60,9 @@ public final class Gate {
     }
 
     /// Whether all members can apply a write with a permit.
-    boolean takesPermits() {
-        return machine.reachedFormat() >= PERMITS_FORMAT;
+    boolean takesPermits(Engine engine) {
+        return machine.reachedFormat() >= PERMITS_FORMAT
+                || engine.commandFormat() >= PERMITS_FORMAT;
     }
 
     /// Returns the permit for a caller's current rights. The tables are read first, so that the

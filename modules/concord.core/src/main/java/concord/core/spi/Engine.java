@@ -54,6 +54,12 @@ public interface Engine extends AutoCloseable {
         return Long.MAX_VALUE;
     }
 
+    /// Returns the newest command format that all members are known to read, or 0 if the engine
+    /// does not track it. It never decreases.
+    default int commandFormat() {
+        return 0;
+    }
+
     /// Stops serving for a failure outside the engine, as for one of its own: [#status] and every
     /// error give the reason, and the observer gets [Event.Failed].
     default void stop(String reason, Throwable cause) {

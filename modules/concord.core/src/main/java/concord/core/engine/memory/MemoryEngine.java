@@ -100,6 +100,11 @@ public final class MemoryEngine implements Engine {
     }
 
     @Override
+    public int commandFormat() {
+        return machine.commandFormat();
+    }
+
+    @Override
     public void stop(String reason, Throwable cause) {
         if (stopped == null) {
             stopped = reason;
