@@ -57,6 +57,10 @@ public record Scene(
         if (!Waiting.until(() -> probe.serves(machine), patience)) {
             return Optional.of("opens and does not serve");
         }
+        // A member that an earlier fault has restarted gives no hash before it is open.
+        if (!world.machines().stream().allMatch(this::opens)) {
+            return Optional.of("opens, but another member does not");
+        }
         int members = world.machines().size();
         boolean equal =
                 members == 1
@@ -70,7 +74,7 @@ public record Scene(
                                 patience);
         return equal
                 ? Optional.empty()
-                : Optional.of("opens, but its state differs from the others'");
+                : Optional.of("opens, but not all members report its state hash");
     }
 
     /// Records an anomaly unless a started member becomes healthy.
