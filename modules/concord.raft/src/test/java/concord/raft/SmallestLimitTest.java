@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Compression;
+import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.spi.Machine;
+import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +44,26 @@ class SmallestLimitTest {
             Durable.await(() -> !isAccepted(store));
             store.put("small", Value.of(1));
             assertEquals(term, cluster.member("n3").status().term());
+        }
+    }
+
+    @Test
+    void aLeaderWithAHigherLimitCatchesAFollowerUp() {
+        try (TestCluster cluster =
+                TestCluster.of(3)
+                        .set("n1", LIMIT, "24MiB")
+                        .electionTimeout(Duration.ofSeconds(2))
+                        .start(directory)) {
+            cluster.awaitLeader().cluster().transfer("n1");
+            cluster.stop("n3");
+            Store store = cluster.member("n1").store().timeout(Await.PATIENCE);
+            Value large = Value.raw(new byte[10 << 20]);
+            store.put(Put.of("a", large).compression(Compression.NEVER));
+            store.put(Put.of("b", large).compression(Compression.NEVER));
+
+            Concord follower = cluster.restart("n3");
+
+            Await.until("n3 to have both values", () -> follower.status().keys() == 2);
         }
     }
 

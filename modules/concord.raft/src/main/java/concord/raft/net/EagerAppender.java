@@ -37,6 +37,9 @@ final class EagerAppender extends GrpcLogAppender {
     /// meanwhile.
     private static final long SNAPSHOT_SILENCE_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
+    /// Every member accepts a request with so many bytes of entries, whatever its settings.
+    private static final long REQUEST_MAX_BYTES = 16 << 20;
+
     private final Followers followers;
     private final InFlightAppends inFlight = new InFlightAppends();
     private volatile @Nullable Thread sender;
@@ -211,6 +214,7 @@ final class EagerAppender extends GrpcLogAppender {
         AppendEntriesRequestProto request =
                 super.newAppendEntriesRequest(callId, heartbeat || withholdsEntries);
         if (request != null) {
+            request = withinEveryLimit(request);
             int entries = request.getEntriesCount();
             if (entries > 0) {
                 long last = request.getEntries(entries - 1).getIndex();
@@ -219,6 +223,22 @@ final class EagerAppender extends GrpcLogAppender {
                 notifiedNanos = System.nanoTime();
             }
             told = request.getLeaderCommit();
+        }
+        return request;
+    }
+
+    /// Ratis fills a request up to this member's largest entry. A follower with a lower limit on
+    /// values would refuse that request for ever, although it accepts each entry.
+    private static AppendEntriesRequestProto withinEveryLimit(AppendEntriesRequestProto request) {
+        long bytes = 0;
+        for (int count = 0; count < request.getEntriesCount(); count++) {
+            bytes += request.getEntries(count).getSerializedSize();
+            if (count > 0 && bytes > REQUEST_MAX_BYTES) {
+                return request.toBuilder()
+                        .clearEntries()
+                        .addAllEntries(request.getEntriesList().subList(0, count))
+                        .build();
+            }
         }
         return request;
     }
