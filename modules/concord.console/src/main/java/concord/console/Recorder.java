@@ -13,6 +13,7 @@ import concord.core.spi.StoreMemory;
 import concord.core.spi.Vitals;
 import java.io.IOException;
 import java.io.Writer;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +38,7 @@ final class Recorder implements Observer, OperatorPage {
                     Thread.ofPlatform().daemon().name("concord-console").factory());
     private final Host host;
     private volatile Supplier<List<PeerReport>> peers = List::of;
+    private volatile Optional<String> problem = Optional.empty();
     private long sampledAtNanos = System.nanoTime();
 
     Recorder(Host host) {
@@ -48,10 +50,25 @@ final class Recorder implements Observer, OperatorPage {
         peers = concord::peerReports;
         var _ =
                 timer.scheduleWithFixedDelay(
-                        () -> sample(concord.vitals(), concord.memory()),
-                        0,
-                        INTERVAL_SECONDS,
-                        TimeUnit.SECONDS);
+                        () -> sample(concord), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void sample(Concord concord) {
+        try {
+            sample(concord.vitals(), concord.memory());
+            problem = Optional.empty();
+        } catch (RuntimeException | Error e) {
+            String why = "the console cannot take measurements (" + e + "): restart the member";
+            if (problem.isEmpty()) {
+                System.getLogger("concord.console").log(Level.ERROR, why, e);
+            }
+            problem = Optional.of(why);
+        }
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return problem;
     }
 
     /// Ends a sampling interval. Runs on the timer thread only.

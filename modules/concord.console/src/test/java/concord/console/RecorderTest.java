@@ -9,10 +9,12 @@ import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Event;
+import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +44,32 @@ class RecorderTest {
             assertEquals(2, samples.path(settled).path("keys").asInt());
             assertEquals(
                     2, samples.findValues("operations").stream().mapToInt(JsonNode::asInt).sum());
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void a_failed_measurement_makes_the_member_not_ready() throws Exception {
+        Observer failing =
+                new Observer() {
+                    @Override
+                    public void on(Event event) {}
+
+                    @Override
+                    public Optional<String> problem() {
+                        if (Thread.currentThread().getName().equals("concord-console")) {
+                            throw new StackOverflowError();
+                        }
+                        return Optional.empty();
+                    }
+                };
+        try (Concord concord =
+                Concord.inMemory(
+                        Settings.defaults(), List.of(failing, recorder), Surroundings.REAL)) {
+            while (concord.status().ready()) {
+                Thread.sleep(20);
+            }
+            assertTrue(concord.status().problem().orElseThrow().contains("StackOverflowError"));
         }
     }
 

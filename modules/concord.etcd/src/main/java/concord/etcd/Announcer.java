@@ -3,12 +3,14 @@ package concord.etcd;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.request.Attribute;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps this member's client URLs in the replicated state, where member lists find them. The first
@@ -23,6 +25,7 @@ final class Announcer implements AutoCloseable {
     private final Node node;
     private final CountDownLatch announced = new CountDownLatch(1);
     private volatile String problem = "it is starting";
+    private volatile @Nullable String death;
     private volatile @Nullable Thread thread;
 
     Announcer(Node node) {
@@ -31,16 +34,26 @@ final class Announcer implements AutoCloseable {
 
     void start(List<String> urls) {
         byte[] content = String.join(",", urls).getBytes(StandardCharsets.UTF_8);
-        thread = Thread.ofVirtual().name("concord-announce").start(() -> run(content));
+        repeat(() -> announce(content));
     }
 
-    private void run(byte[] content) {
+    /// @param attempt returns whether the announcement is current
+    void repeat(BooleanSupplier attempt) {
+        thread = Thread.ofVirtual().name("concord-announce").start(() -> run(attempt));
+    }
+
+    private void run(BooleanSupplier attempt) {
         try {
             while (true) {
-                Thread.sleep(announce(content) ? RECHECK : RETRY);
+                Thread.sleep(attempt.getAsBoolean() ? RECHECK : RETRY);
             }
         } catch (InterruptedException e) {
             // closed
+        } catch (RuntimeException | Error e) {
+            String why = "the thread concord-announce has died (" + e + "): restart the member";
+            System.getLogger("concord.etcd").log(Level.ERROR, why, e);
+            death = why;
+            announced.countDown();
         }
     }
 
@@ -72,7 +85,8 @@ final class Announcer implements AutoCloseable {
         return "etcd/member/" + Long.toHexString(member);
     }
 
-    /// Waits for the first announcement, before which nothing is served.
+    /// Waits for the first announcement, before which nothing is served. The port is not ready
+    /// either once announcing has failed for good.
     void await() {
         try {
             if (announced.getCount() > 0 && !announced.await(5, TimeUnit.SECONDS)) {
@@ -82,6 +96,10 @@ final class Announcer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConcordException.Unavailable("interrupted while the member was starting", e);
+        }
+        String why = death;
+        if (why != null) {
+            throw new ConcordException.Unavailable(why);
         }
     }
 

@@ -52,6 +52,7 @@ final class MulticastDiscovery implements Discovery {
     private long sequence;
     private boolean failing;
     private volatile boolean closed;
+    private volatile Optional<String> problem = Optional.empty();
 
     private MulticastDiscovery(
             String cluster,
@@ -150,11 +151,10 @@ final class MulticastDiscovery implements Discovery {
                     next = System.nanoTime() + INTERVAL.toNanos();
                 }
             }
-        } catch (IOException e) {
-            LOG.log(
-                    Level.ERROR,
-                    "multicast discovery has stopped: new members will not be found",
-                    e);
+        } catch (IOException | RuntimeException | Error e) {
+            String why = "multicast discovery has stopped (" + e + "): restart the member";
+            LOG.log(Level.ERROR, why, e);
+            problem = Optional.of(why);
         } finally {
             release();
         }
@@ -205,6 +205,11 @@ final class MulticastDiscovery implements Discovery {
         endpoints.add(self.address());
         endpoints.addAll(members.endpoints());
         return Collections.unmodifiableSet(endpoints);
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return problem;
     }
 
     private void release() {

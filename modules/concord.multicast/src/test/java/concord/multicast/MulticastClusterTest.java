@@ -1,14 +1,18 @@
 package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import concord.core.Concord;
 import concord.core.Settings;
+import concord.core.spi.Surroundings;
 import concord.testkit.FreePorts;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,15 +26,35 @@ class MulticastClusterTest {
 
     @Test
     @Timeout(120)
-    void twoMembersWithoutAMemberListFormOneCluster() throws Exception {
-        var opening = CompletableFuture.supplyAsync(() -> open(2), Thread::startVirtualThread);
-        try (Concord first = open(1);
+    void twoMembersFormOneClusterAndAreReadyOnlyWhileDiscoveryRuns() throws Exception {
+        var isBroken = new AtomicBoolean();
+        Surroundings surroundings =
+                new Surroundings() {
+                    @Override
+                    public InstantSource wallClock() {
+                        String thread = Thread.currentThread().getName();
+                        if (isBroken.get() && thread.equals("concord-multicast")) {
+                            throw new StackOverflowError();
+                        }
+                        return InstantSource.system();
+                    }
+                };
+        var opening =
+                CompletableFuture.supplyAsync(
+                        () -> open(2, Surroundings.REAL), Thread::startVirtualThread);
+        try (Concord first = open(1, surroundings);
                 Concord second = opening.get()) {
             assertEquals(first.cluster().identity(), second.cluster().identity());
+
+            isBroken.set(true);
+            while (!first.status().problem().orElse("").contains("discovery has stopped")) {
+                Thread.sleep(20);
+            }
+            assertFalse(first.status().ready());
         }
     }
 
-    private Concord open(int number) {
+    private Concord open(int number, Surroundings surroundings) {
         return Concord.open(
                 Settings.parse(
                         Map.of(
@@ -47,6 +71,8 @@ class MulticastClusterTest {
                                 "cluster.secret",
                                 "a-secret-of-the-test",
                                 "cluster.bootstrap-expect",
-                                "2")));
+                                "2")),
+                List.of(),
+                surroundings);
     }
 }

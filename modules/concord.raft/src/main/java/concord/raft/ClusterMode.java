@@ -4,6 +4,7 @@ import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
+import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Surroundings;
 import concord.raft.commit.Router;
 import concord.raft.config.NetworkSettings;
@@ -344,6 +345,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         .silence(leader.get())
                         .map(why ->
                                 "this member cannot reach the leader " + leader.get() + ": " + why);
+    }
+
+    @Override
+    public EngineStatus status(Optional<String> problem) {
+        return super.status(problem.or(discovery::problem));
     }
 
     @Override

@@ -121,7 +121,7 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
     }
 
     @Override
-    public final EngineStatus status(Optional<String> problem) {
+    public EngineStatus status(Optional<String> problem) {
         return raft().status(noLeaderReason().or(() -> problem));
     }
 

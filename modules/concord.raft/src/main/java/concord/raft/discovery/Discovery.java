@@ -1,6 +1,7 @@
 package concord.raft.discovery;
 
 import concord.raft.peer.Endpoint;
+import java.util.Optional;
 import java.util.Set;
 
 /// A source of addresses at which cluster members may be reachable.
@@ -14,6 +15,11 @@ public interface Discovery extends AutoCloseable {
     ///
     /// A failed lookup returns an empty set; the first of a series of failures is logged.
     Set<Endpoint> endpoints();
+
+    /// The reason that discovery has stopped by itself, if it has. The member is then not ready.
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
 
     /// Stops discovery; [#endpoints()] may be empty afterwards.
     @Override
