@@ -56,7 +56,9 @@
   </modules>
 
   <properties>
-    <java.release>25</java.release>
+    <!-- The libraries run on Java 21. Tests, tools and the image use all of the build's JDK. -->
+    <java.release>21</java.release>
+    <build.release>25</build.release>
     <!-- The folder of the LICENSE file that goes into each jar. -->
     <license.directory>${maven.multiModuleProjectDirectory}</license.directory>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -419,11 +421,14 @@
           <version>${compiler.plugin.version}</version>
           <configuration>
             <release>${java.release}</release>
+            <testRelease>${build.release}</testRelease>
             <parameters>true</parameters>
             <proc>${compiler.proc}</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:${compiler.lint}</arg>
+              <!-- Java 21 must name a resource, even if it is only held. -->
+              <arg>-Xlint:-try</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>

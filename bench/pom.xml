@@ -15,6 +15,7 @@
   <description>The load program and the peers that Concord is measured against; never in the image.</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <!-- Run from here, never published. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -14,6 +14,7 @@
   <description>The jlink image with its launcher and AOT caches, and the tests that span all modules</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <!-- The tests call servers that run from the image. -->

@@ -14,6 +14,7 @@
   <description>Tests a cluster under process, network, clock and disk faults; not in the image</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <!-- Guava has annotations that are not on the module path; generated messages are Serializable. -->
     <compiler.lint>all,-classfile,-serial</compiler.lint>
     <maven.deploy.skip>true</maven.deploy.skip>

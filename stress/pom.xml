@@ -15,6 +15,7 @@
   <description>The lock-free parts of the store under jcstress; never in the image.</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <!-- Run from here, never published. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

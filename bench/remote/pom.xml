@@ -16,6 +16,7 @@
   <description>Clients of servers in other processes; on the class path, never in the image</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <!-- Guava, which gRPC's signatures have in them, has annotations of Error Prone's on it. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -15,6 +15,7 @@
   <description>Loads the Debian package index, and proves that a crash loses none of it</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

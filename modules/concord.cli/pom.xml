@@ -14,6 +14,10 @@
   <name>Concord command line</name>
   <description>The server's launcher and the commands</description>
 
+  <properties>
+    <java.release>${build.release}</java.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.concord</groupId>

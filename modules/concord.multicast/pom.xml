@@ -28,6 +28,10 @@
       <artifactId>concord-raft</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-tls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -15,6 +15,7 @@
   <description>Gives tests access to a running member; not in the image</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

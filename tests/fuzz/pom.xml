@@ -16,6 +16,7 @@
   <description>Concord's own parsers under Jazzer; never in the image.</description>
 
   <properties>
+    <java.release>${build.release}</java.release>
     <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <maven.javadoc.skip>true</maven.javadoc.skip>

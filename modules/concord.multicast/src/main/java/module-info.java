@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 module concord.multicast {
     requires concord.core;
     requires concord.raft; // the service interface and member addresses
+    requires concord.tls; // parses the address of the group
     requires static org.jspecify; // null contracts, checked at compile time only
 
     provides concord.raft.discovery.MulticastProvider with

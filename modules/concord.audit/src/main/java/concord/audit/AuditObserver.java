@@ -232,14 +232,15 @@ final class AuditObserver implements Observer, OperationObserver {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Opened _ -> tell("member.open", "ok");
-            case Event.Closed _ -> tell("member.close", "ok");
+            case Event.Opened opened -> tell("member.open", "ok");
+            case Event.Closed closed -> tell("member.close", "ok");
             case Event.Failed failed ->
                     tell("member.fail", ErrorCode.INTERNAL.name(), "reason", failed.reason());
             case Event.RootTokenMade made ->
                     tell("token.root", "ok", "chosen", Boolean.toString(made.file().isEmpty()));
-            case Event.RootTokenIgnored _ -> tell("token.root", ErrorCode.CONDITION_FAILED.name());
-            case Event.RootTokenFailed _ -> tell("token.root", ErrorCode.INTERNAL.name());
+            case Event.RootTokenIgnored ignored ->
+                    tell("token.root", ErrorCode.CONDITION_FAILED.name());
+            case Event.RootTokenFailed failed -> tell("token.root", ErrorCode.INTERNAL.name());
             default -> {
                 // not audited
             }

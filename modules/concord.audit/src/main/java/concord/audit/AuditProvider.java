@@ -117,7 +117,7 @@ public final class AuditProvider implements ObserverProvider {
     public Observer open(Settings settings) {
         return settings.get(ENABLED)
                 ? AuditObserver.open(settings, InstantSource.system(), Disk.REAL)
-                : _ -> {};
+                : event -> {};
     }
 
     /// Returns the effective directory of the trail.

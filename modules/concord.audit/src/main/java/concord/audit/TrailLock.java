@@ -16,7 +16,7 @@ final class TrailLock {
         return ProcessLock.acquire(
                 directory,
                 "audit.lock",
-                _ ->
+                ignored ->
                         new ConcordException.OpenFailed(
                                 "another member writes the audit trail in "
                                         + directory

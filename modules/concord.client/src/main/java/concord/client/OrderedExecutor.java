@@ -44,9 +44,9 @@ final class OrderedExecutor {
         CompletableFuture<T> done =
                 before == null
                         ? CompletableFuture.supplyAsync(traced, threads)
-                        : before.handleAsync((_, _) -> traced.get(), threads);
+                        : before.handleAsync((result, failure) -> traced.get(), threads);
         lanes.put(lane, done);
-        var _ = done.whenComplete((_, _) -> lanes.remove(lane, done));
+        var unused = done.whenComplete((result, failure) -> lanes.remove(lane, done));
         return leaving(done);
     }
 
@@ -73,7 +73,7 @@ final class OrderedExecutor {
 
     /// Returns a copy, so that a caller cannot break the order by completing or cancelling it.
     private <T> CompletableFuture<T> leaving(CompletableFuture<T> done) {
-        var _ = done.whenComplete((_, _) -> room.release());
+        var unused = done.whenComplete((result, failure) -> room.release());
         return done.copy();
     }
 }

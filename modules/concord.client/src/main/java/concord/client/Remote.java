@@ -48,7 +48,7 @@ record Remote(Calls calls, Context context) {
     ///
     /// @param unknown appended to the error message if the response is lost
     <Q, R> R upload(MethodDescriptor<Q, R> method, Calls.Upload<Q> upload, String unknown) {
-        var _ = read(ClusterGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+        read(ClusterGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
         return calls.upload(method, upload, unknown);
     }
 }

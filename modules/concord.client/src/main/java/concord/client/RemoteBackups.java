@@ -42,15 +42,15 @@ final class RemoteBackups {
 
     Object answer(BackupRequest<?> request) {
         return switch (request) {
-            case BackupRequest.Create _ -> create();
-            case BackupRequest.Download _ -> download();
-            case BackupRequest.ListAll _ -> list();
+            case BackupRequest.Create create -> create();
+            case BackupRequest.Download download -> download();
+            case BackupRequest.ListAll listAll -> list();
             case BackupRequest.Verify(String name) -> verify(name);
             case BackupRequest.VerifyFile(InputStream file) -> verify(file);
             case BackupRequest.Restore(String name) -> restore(name);
             case BackupRequest.RestoreFile(InputStream file) -> restore(file);
             case BackupRequest.ContinueAbove(long revision) -> continueAbove(revision);
-            case BackupRequest.CleanUp _ -> cleanup();
+            case BackupRequest.CleanUp cleanUp -> cleanup();
             case BackupRequest.CleanUpBut(int count, Duration age) -> cleanup(count, age);
         };
     }

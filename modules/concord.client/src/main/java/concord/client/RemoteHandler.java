@@ -126,9 +126,9 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
             case AccessRequest<?> access -> answer(access, remote);
             case MemberRequest<?> member -> answer(member, remote);
             case BackupRequest<?> backup -> new RemoteBackups(remote).answer(backup);
-            case ProtocolRequest<?> _ ->
+            case ProtocolRequest<?> protocolRequest ->
                     throw new IllegalArgumentException("only a local member answers " + request);
-            case AuditRequest<?> _ ->
+            case AuditRequest<?> auditRequest ->
                     throw new ConcordException.InvalidRequest(
                             "this client cannot read the audit trail; use HTTP or 'concord audit'");
         };
@@ -162,7 +162,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                     lease(id, remote)
                             .map(info -> info.getKeysList().stream().map(Entries::key).toList())
                             .orElse(List.of());
-            case LeaseRequest.ListAll _ ->
+            case LeaseRequest.ListAll listAll ->
                     remote
                             .read(
                                     LeaseGrpc.getListMethod(),
@@ -211,7 +211,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
 
     private static <Q, R> Changed change(
             Remote remote, MethodDescriptor<Q, R> method, Q request, Repeat repeat) {
-        var _ = remote.ask(method, request, repeat);
+        remote.ask(method, request, repeat);
         return Changed.DONE;
     }
 
@@ -242,7 +242,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                                     .getDropped());
             case IndexRequest.Get(String name) ->
                     indexes(remote).stream().filter(index -> index.name().equals(name)).findFirst();
-            case IndexRequest.ListAll _ -> indexes(remote);
+            case IndexRequest.ListAll listAll -> indexes(remote);
             case IndexRequest.LookUp(String name, Value from, Value to, OptionalLong revision) -> {
                 var lookUp =
                         LookupRequest.newBuilder()
@@ -279,7 +279,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                 yield found(() ->
                         Access.token(remote.read(AuthGrpc.getGetTokenMethod(), get).getToken()));
             }
-            case AccessRequest.ListTokens _ ->
+            case AccessRequest.ListTokens listTokens ->
                     remote
                             .read(
                                     AuthGrpc.getListTokensMethod(),
@@ -308,7 +308,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                 yield found(
                         () -> Access.role(remote.read(AuthGrpc.getGetRoleMethod(), get).getRole()));
             }
-            case AccessRequest.ListRoles _ ->
+            case AccessRequest.ListRoles listRoles ->
                     remote
                             .read(
                                     AuthGrpc.getListRolesMethod(),
@@ -340,13 +340,14 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
     private Object answer(MemberRequest<?> request, Remote remote) {
         Remote patient = new Remote(calls, new Context(remote.context().level(), CHANGE));
         return switch (request) {
-            case MemberRequest.GetStatus _ -> Members.status(status(remote));
-            case MemberRequest.GetTime _ -> Instant.ofEpochMilli(status(remote).getTimeMillis());
-            case MemberRequest.GetIdentity _ -> {
+            case MemberRequest.GetStatus getStatus -> Members.status(status(remote));
+            case MemberRequest.GetTime getTime ->
+                    Instant.ofEpochMilli(status(remote).getTimeMillis());
+            case MemberRequest.GetIdentity getIdentity -> {
                 MembersResponse response = members(remote);
                 yield new Cluster.Identity(response.getClusterName(), response.getClusterId());
             }
-            case MemberRequest.ListMembers _ ->
+            case MemberRequest.ListMembers listMembers ->
                     members(remote).getMembersList().stream().map(Members::member).toList();
             case MemberRequest.Add(String id, String address) -> add(id, address, patient);
             case MemberRequest.Remove(String id) -> remove(id, patient);
@@ -369,7 +370,7 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                             ClusterGrpc.getTransferMethod(),
                             TransferRequest.newBuilder().setId(id).build(),
                             Repeat.UNSEEN_WRITE);
-            case MemberRequest.CompareStates _ ->
+            case MemberRequest.CompareStates states ->
                     throw new ConcordException.InvalidRequest(
                             "a client cannot compare member states; use Concord.cluster() in a"
                                     + " member's own process");

@@ -48,7 +48,7 @@ final class Recorder implements Observer, OperatorPage {
     @Override
     public void serving(Concord concord) {
         peers = concord::peerReports;
-        var _ =
+        var unused =
                 timer.scheduleWithFixedDelay(
                         () -> sample(concord), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
@@ -96,15 +96,15 @@ final class Recorder implements Observer, OperatorPage {
     public void on(Event event) {
         switch (event) {
             case Event.Committed committed -> commits.record(committed.nanos());
-            case Event.LeaderChanged(_, String leader, long term) ->
+            case Event.LeaderChanged(var node, String leader, long term) ->
                     events.add(event("leader_changed").put("leader", leader).put("term", term));
-            case Event.Opened _ -> events.add(event("started"));
-            case Event.SnapshotFailed _ -> events.add(event("snapshot_failed"));
-            case Event.BackupFailed _ -> events.add(event("backup_failed"));
-            case Event.BackupRestored _ -> events.add(event("backup_restored"));
-            case Event.DiskFull _ -> events.add(event("disk_full"));
-            case Event.DiskFreed _ -> events.add(event("disk_freed"));
-            case Event.Diverged _ -> events.add(event("diverged"));
+            case Event.Opened opened -> events.add(event("started"));
+            case Event.SnapshotFailed failed -> events.add(event("snapshot_failed"));
+            case Event.BackupFailed backupFailed -> events.add(event("backup_failed"));
+            case Event.BackupRestored restored -> events.add(event("backup_restored"));
+            case Event.DiskFull diskFull -> events.add(event("disk_full"));
+            case Event.DiskFreed diskFreed -> events.add(event("disk_freed"));
+            case Event.Diverged diverged -> events.add(event("diverged"));
             default -> {}
         }
     }

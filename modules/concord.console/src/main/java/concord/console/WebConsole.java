@@ -64,6 +64,6 @@ public final class WebConsole implements ConsoleProvider, ObserverProvider {
 
     @Override
     public Observer open(Settings settings) {
-        return isEnabled(settings) ? new Recorder(new Host(settings)) : _ -> {};
+        return isEnabled(settings) ? new Recorder(new Host(settings)) : event -> {};
     }
 }

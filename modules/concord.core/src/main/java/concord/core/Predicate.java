@@ -158,7 +158,7 @@ public sealed interface Predicate {
         /// Checks the pointer.
         public StartsWith {
             Pointer.check(pointer);
-            var _ = Value.of(beginning); // rejects an unpaired surrogate
+            Value.of(beginning); // rejects an unpaired surrogate
         }
 
         @Override

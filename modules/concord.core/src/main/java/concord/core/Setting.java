@@ -228,7 +228,7 @@ public final class Setting<T> {
                 "a path, or nothing",
                 Path.of(""),
                 Typed::path,
-                _ -> true,
+                any -> true,
                 Path::toString);
     }
 
@@ -245,7 +245,7 @@ public final class Setting<T> {
                         .collect(Collectors.joining(", ", "one of ", "")),
                 defaultValue,
                 text -> constant(constants, Typed.word(text)),
-                _ -> true,
+                any -> true,
                 Setting::lower);
     }
 
@@ -257,7 +257,7 @@ public final class Setting<T> {
                 "true or false",
                 defaultValue,
                 Typed::flag,
-                _ -> true,
+                any -> true,
                 String::valueOf);
     }
 

@@ -57,7 +57,7 @@ public record Txn(
 
         /// Returns the keys that are tested: one, unless the condition is a [Condition.UpTo].
         public Range range() {
-            return condition instanceof Condition.UpTo(var end, _)
+            return condition instanceof Condition.UpTo(var end, var each)
                     ? Range.of(Optional.of(key), end, false)
                     : Range.closed(key, key);
         }
@@ -156,8 +156,11 @@ public record Txn(
 
     private static boolean onlyReads(Operation operation) {
         return switch (operation) {
-            case Get _, Range _, CountedRange _ -> true;
-            case Mutation<?> _, DeleteRange _ -> false;
+            case Get get -> true;
+            case Range range -> true;
+            case CountedRange countedRange -> true;
+            case Mutation<?> mutation -> false;
+            case DeleteRange deleteRange -> false;
             case Txn nested -> nested.onlyReads();
         };
     }

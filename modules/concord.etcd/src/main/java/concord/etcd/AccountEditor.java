@@ -51,7 +51,7 @@ record AccountEditor(StoredAccounts.Builder accounts) {
 
     void deleteUser(String name) {
         protectRoot(name);
-        var _ = user(name);
+        user(name);
         accounts.removeUsers(name);
     }
 
@@ -90,7 +90,7 @@ record AccountEditor(StoredAccounts.Builder accounts) {
 
     void deleteRole(String role) {
         protectRoot(role);
-        var _ = role(role);
+        role(role);
         accounts.removeRoles(role);
         List.copyOf(accounts.getUsersMap().keySet()).forEach(name -> removeRole(name, role));
     }

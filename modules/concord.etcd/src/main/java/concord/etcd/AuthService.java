@@ -48,17 +48,22 @@ record AuthService(Node node, Accounts accounts, Logins logins) {
                         "authenticate",
                         PasswordRequest.getDefaultInstance(),
                         this::authenticate)
-                .unary("AuthStatus", "status", Empty.getDefaultInstance(), (_, _) -> status())
+                .unary(
+                        "AuthStatus",
+                        "status",
+                        Empty.getDefaultInstance(),
+                        (client, ignored) -> status())
                 .unary(
                         "AuthEnable",
                         "enable",
                         Empty.getDefaultInstance(),
-                        (client, _) -> change(client, AUTH_ENABLE, "auth", AccountEditor::enable))
+                        (client, ignored) ->
+                                change(client, AUTH_ENABLE, "auth", AccountEditor::enable))
                 .unary(
                         "AuthDisable",
                         "disable",
                         Empty.getDefaultInstance(),
-                        (client, _) ->
+                        (client, ignored) ->
                                 change(client, AUTH_DISABLE, "auth", AccountEditor::disable));
         addUserMethods(table.service("etcdserverpb.Auth", "auth/user/"));
         addRoleMethods(table.service("etcdserverpb.Auth", "auth/role/"));
@@ -66,7 +71,11 @@ record AuthService(Node node, Accounts accounts, Logins logins) {
 
     private void addUserMethods(RpcTable.Service users) {
         users.unary("UserGet", "get", NameRequest.getDefaultInstance(), this::user)
-                .unary("UserList", "list", Empty.getDefaultInstance(), (client, _) -> users(client))
+                .unary(
+                        "UserList",
+                        "list",
+                        Empty.getDefaultInstance(),
+                        (client, ignored) -> users(client))
                 .unary(
                         "UserAdd",
                         "add",
@@ -125,7 +134,7 @@ record AuthService(Node node, Accounts accounts, Logins logins) {
                         "RoleList",
                         "list",
                         Empty.getDefaultInstance(),
-                        (client, _) -> roles(asAdmin(client).getRolesMap().keySet()))
+                        (client, ignored) -> roles(asAdmin(client).getRolesMap().keySet()))
                 .unary(
                         "RoleAdd",
                         "add",

@@ -72,7 +72,7 @@ final class Client {
     /// Guards the status and the member list.
     void requireUser() {
         if (!logins.allowsAnonymous()) {
-            var _ = access().token();
+            access().token();
         }
     }
 
@@ -133,7 +133,7 @@ final class Client {
 
     /// Ends a long call that is cancelled, or that has missed its leader for too long.
     void check() {
-        var _ = call.remaining();
+        call.remaining();
         long now = System.nanoTime();
         if (!missesLeader()) {
             leaderSeenNanos = now;

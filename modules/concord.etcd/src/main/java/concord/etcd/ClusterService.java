@@ -38,7 +38,7 @@ final class ClusterService {
                         "MemberList",
                         "list",
                         Empty.getDefaultInstance(),
-                        (client, _) -> list(client))
+                        (client, ignored) -> list(client))
                 .unary("MemberAdd", "add", MemberAddRequest.getDefaultInstance(), this::add)
                 .unary("MemberRemove", "remove", MemberId.getDefaultInstance(), this::remove)
                 .unary("MemberUpdate", "update", MemberId.getDefaultInstance(), this::update)
@@ -55,7 +55,7 @@ final class ClusterService {
         client.requireUser();
         List<Member> members = lastKnown;
         if (members.isEmpty() || node.hasLeader()) {
-            var _ = node.revision(Consistency.LEADER); // waits for the newest announcements
+            node.revision(Consistency.LEADER); // waits for the newest announcements
             client.requireUser();
             members = node.concord().cluster().members();
         }
@@ -128,12 +128,12 @@ final class ClusterService {
     }
 
     private Message update(Client client, MemberId request) {
-        var _ = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
         throw EtcdError.unsupported("changing peer URLs", "run 'concord cluster replace'");
     }
 
     private Message promote(Client client, MemberId request) {
-        var _ = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
         throw EtcdError.NOT_LEARNER.exception();
     }
 

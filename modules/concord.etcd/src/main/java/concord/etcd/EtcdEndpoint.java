@@ -75,7 +75,7 @@ final class EtcdEndpoint implements Endpoint {
                 ? listeners.stream()
                         .map(it ->
                                 ANY_HOST.matcher(it.address())
-                                        .replaceFirst(_ -> "//" + hostName() + ":"))
+                                        .replaceFirst(ignored -> "//" + hostName() + ":"))
                         .toList()
                 : advertised;
     }

@@ -137,12 +137,18 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
                     op(
                             ResponseOp.RESPONSE_TXN_FIELD_NUMBER,
                             response(request.getRequestTxn(), nested, header));
-            case Deleted _, DeletedRange _ ->
+            case Deleted deleted ->
                     op(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleted(result, header));
-            case Got _, Page _, Touched _ ->
-                    throw new IllegalStateException(
-                            "no operation of etcd has a result like " + result);
+            case DeletedRange deletedRange ->
+                    op(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleted(result, header));
+            case Got got -> throw foreign(got);
+            case Page page -> throw foreign(page);
+            case Touched touched -> throw foreign(touched);
         };
+    }
+
+    private static IllegalStateException foreign(Result result) {
+        return new IllegalStateException("no operation of etcd has a result like " + result);
     }
 
     private static Message op(int field, Message response) {

@@ -45,7 +45,7 @@ record LeaseService(Node node) {
                         "LeaseLeases",
                         "leases",
                         Empty.getDefaultInstance(),
-                        (client, _) -> list(client));
+                        (client, ignored) -> list(client));
     }
 
     /// Ids ascend from a random start, far above those that the store assigns.

@@ -42,7 +42,7 @@ final class LoginQueue {
     }
 
     private synchronized Line join(String host) {
-        Line line = lines.computeIfAbsent(host, _ -> new Line());
+        Line line = lines.computeIfAbsent(host, absent -> new Line());
         line.logins++;
         return line;
     }

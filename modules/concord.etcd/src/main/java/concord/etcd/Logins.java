@@ -57,7 +57,7 @@ final class Logins {
     /// Waits until this member knows every change of the accounts, if they matter.
     void awaitAccounts() {
         if (isRequired(accounts.read(Consistency.EVENTUAL))) {
-            var _ = accounts.read(Consistency.STRONG);
+            accounts.read(Consistency.STRONG);
         }
     }
 
@@ -90,7 +90,9 @@ final class Logins {
                     .orElseGet(() -> concord.admit(secret, call.arrival()));
         }
         Optional<String> name =
-                call.clientSubject().filter(_ -> takesCertificates).flatMap(Logins::commonName);
+                call.clientSubject()
+                        .filter(ignored -> takesCertificates)
+                        .flatMap(Logins::commonName);
         try {
             return concord.admitAs(
                     () ->
@@ -117,7 +119,8 @@ final class Logins {
                 () -> {
                     Accounts.Table table = accounts.read(Consistency.EVENTUAL);
                     return table.user(token.user())
-                            .filter(_ -> isFresh && use(token, table.storedUser(token.user())));
+                            .filter(ignored ->
+                                    isFresh && use(token, table.storedUser(token.user())));
                 };
         try {
             return concord.admitAs(() -> user.get().orElseThrow(Logins::invalid), call.arrival());
@@ -148,14 +151,14 @@ final class Logins {
         StoredUser user = table.storedUser(name);
         try {
             if (!user.hasPassword()) {
-                var _ = concord.admit(Optional.of(password), call.arrival());
+                concord.admit(Optional.of(password), call.arrival());
                 return password;
             }
             UserToken token =
                     queue.inTurn(
                             call,
                             () -> UserToken.issue(name, password, user.getPassword(), this::now));
-            var _ = admit(token, call, true);
+            admit(token, call, true);
             return token.text();
         } catch (ConcordException.Unauthorized e) {
             throw EtcdError.AUTH_FAILED.exception();

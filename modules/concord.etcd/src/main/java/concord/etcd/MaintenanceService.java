@@ -28,29 +28,29 @@ record MaintenanceService(Node node, Compaction compaction) {
                         "Status",
                         "status",
                         Empty.getDefaultInstance(),
-                        (client, _) -> status(client))
+                        (client, ignored) -> status(client))
                 .unary("Alarm", "alarm", AlarmRequest.getDefaultInstance(), this::alarm)
                 .unary(
                         "Defragment",
                         "defragment",
                         Empty.getDefaultInstance(),
-                        (client, _) -> nothingToDo(client))
+                        (client, ignored) -> nothingToDo(client))
                 .unary(
                         "Hash",
                         "hash",
                         Empty.getDefaultInstance(),
-                        (client, _) -> hash(client, 0).build())
+                        (client, ignored) -> hash(client, 0).build())
                 .unary("HashKV", "hashkv", RevisionRequest.getDefaultInstance(), this::hashKv)
                 .streamed(
                         "Snapshot",
                         "snapshot",
                         Empty.getDefaultInstance(),
-                        (client, _, answers) -> snapshot(client, answers))
+                        (client, ignored, answers) -> snapshot(client, answers))
                 .unary(
                         "Downgrade",
                         "downgrade",
                         Empty.getDefaultInstance(),
-                        (_, _) -> {
+                        (client, ignored) -> {
                             throw EtcdError.unsupported(
                                     "downgrades", "use 'concord backup restore'");
                         });

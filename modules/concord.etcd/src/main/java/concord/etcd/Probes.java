@@ -18,12 +18,18 @@ record Probes(Node node, Announcer announcer) {
                         .put("etcdserver", Node.ETCD_VERSION)
                         .put("etcdcluster", "3.5.0");
         return Stream.of(
-                Route.page("/version", _ -> Gateway.json(version)),
+                Route.page("/version", exchange -> Gateway.json(version)),
                 Route.page("/health", this::health, "serializable", "exclude"),
                 Route.page(
-                        "/livez", _ -> text(problem(Consistency.EVENTUAL)), "verbose", "exclude"),
+                        "/livez",
+                        exchange -> text(problem(Consistency.EVENTUAL)),
+                        "verbose",
+                        "exclude"),
                 Route.page(
-                        "/readyz", _ -> text(problem(Consistency.STRONG)), "verbose", "exclude"));
+                        "/readyz",
+                        exchange -> text(problem(Consistency.STRONG)),
+                        "verbose",
+                        "exclude"));
     }
 
     private Answer health(Exchange exchange) {
@@ -52,7 +58,7 @@ record Probes(Node node, Announcer announcer) {
                 }
                 announcer.await();
             }
-            var _ = node.revision(level);
+            node.revision(level);
             return Optional.empty();
         } catch (ConcordException e) {
             return Optional.of(String.valueOf(e.getMessage()));

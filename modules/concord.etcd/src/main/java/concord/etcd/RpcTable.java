@@ -120,7 +120,7 @@ final class RpcTable {
             announcer.await();
             work.accept(client);
         } catch (ConcordException e) {
-            var _ = call.remaining(); // the client's own deadline has its own error
+            call.remaining(); // the client's own deadline has its own error
             throw EtcdError.translate(e, node.hasLeader());
         }
     }

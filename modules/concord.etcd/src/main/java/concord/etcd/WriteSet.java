@@ -25,7 +25,7 @@ final class WriteSet {
     private WriteSet() {}
 
     static void requireNoConflict(Txn txn) {
-        var _ = of(txn);
+        of(txn);
     }
 
     private static WriteSet of(Operation operation) {
@@ -38,7 +38,9 @@ final class WriteSet {
                 set.add(of(txn.success()));
                 set.add(of(txn.failure()));
             }
-            case Get _, Range _, CountedRange _ -> {}
+            case Get get -> {}
+            case Range range -> {}
+            case CountedRange countedRange -> {}
         }
         return set;
     }

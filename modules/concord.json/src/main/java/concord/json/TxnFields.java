@@ -120,7 +120,7 @@ public final class TxnFields {
         String name = fields.all().keySet().iterator().next();
         JsonSlice what = fields.required(name);
         JsonFields details = what.part("{\"key\": …}");
-        var _ = details.optional(ConditionFields.WHERE).map(it -> it.predicate(parts));
+        var unused = details.optional(ConditionFields.WHERE).map(it -> it.predicate(parts));
         return switch (name) {
             case "put" -> PutFields.put(key(details), details, PutFields.KEYED_FIELDS);
             case "get" -> Get.of(key(details.only(Set.of(KEY))));
@@ -177,13 +177,15 @@ public final class TxnFields {
     /// The name of the field that holds an operation, and its result.
     public static String name(Operation operation) {
         return switch (operation) {
-            case Put _, Amend _ -> "put";
-            case Delete _ -> "delete";
-            case Touch _ -> "touch";
-            case Get _ -> "get";
-            case Range _, CountedRange _ -> "range";
-            case DeleteRange _ -> "delete_range";
-            case Txn _ -> "txn";
+            case Put put -> "put";
+            case Amend amend -> "put";
+            case Delete delete -> "delete";
+            case Touch touch -> "touch";
+            case Get get -> "get";
+            case Range range -> "range";
+            case CountedRange countedRange -> "range";
+            case DeleteRange deleteRange -> "delete_range";
+            case Txn txn -> "txn";
         };
     }
 
@@ -212,18 +214,18 @@ public final class TxnFields {
                 write(json, deleted, form);
             }
             case TxnResult nested -> write(json, (Txn) operation, nested, form);
-            case DeletedRange(long count, _, var previous) -> {
+            case DeletedRange(long count, var revision, var previous) -> {
                 json.number("deleted", count);
                 json.objects(
                         "previous", previous, (it, entry) -> form.write(it, entry, true, true));
             }
-            case CountedPage(var entries, long count, _) -> {
+            case CountedPage(var entries, long count, var revision) -> {
                 json.number("count", count);
                 json.objects("entries", entries, (it, entry) -> form.write(it, entry, true, true));
             }
             case Got(var entry) when entry.isPresent() ->
                     json.object("entry", it -> form.write(it, entry.get(), true, true));
-            case Got _ -> json.nothing("entry");
+            case Got got -> json.nothing("entry");
             case Page page -> {
                 boolean keysOnly = operation instanceof Range range && range.keysOnly();
                 json.objects(

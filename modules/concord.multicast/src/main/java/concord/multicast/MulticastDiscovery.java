@@ -5,6 +5,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.discovery.Discovery;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
+import concord.tls.IpLiteral;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -102,13 +103,9 @@ final class MulticastDiscovery implements Discovery {
 
     private static InetSocketAddress address(String group) {
         Endpoint endpoint = Endpoint.parse("cluster.multicast-group", group);
-        try {
-            InetAddress address = InetAddress.ofLiteral(endpoint.host());
-            if (address.isMulticastAddress()) {
-                return new InetSocketAddress(address, endpoint.port());
-            }
-        } catch (IllegalArgumentException e) {
-            // a host name: rejected below
+        Optional<InetAddress> address = IpLiteral.parse(endpoint.host());
+        if (address.isPresent() && address.get().isMulticastAddress()) {
+            return new InetSocketAddress(address.get(), endpoint.port());
         }
         throw new ConcordException.InvalidRequest(
                 "cluster.multicast-group is '"

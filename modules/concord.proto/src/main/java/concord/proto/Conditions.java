@@ -18,7 +18,7 @@ public final class Conditions {
     public static Optional<concord.proto.v1.Condition> message(Condition condition) {
         var message = concord.proto.v1.Condition.newBuilder();
         return switch (condition) {
-            case Condition.Always _ -> Optional.empty();
+            case Condition.Always always -> Optional.empty();
             case Condition.Exists(boolean present) ->
                     Optional.of(message.setPresent(present).build());
             case Condition.Numbered numbered ->

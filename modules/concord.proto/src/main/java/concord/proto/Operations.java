@@ -60,7 +60,7 @@ public final class Operations {
                                     case NEVER -> PutRequest.Compression.COMPRESSION_NEVER;
                                 });
         switch (put.lifetime()) {
-            case Lifetime.Unlimited _ -> {}
+            case Lifetime.Unlimited unlimited -> {}
             case Lifetime.Ttl ttl -> request.setTtlMillis(ttl.ttl().toMillis());
             case Lifetime.Leased leased -> request.setLease(leased.id());
         }
@@ -103,7 +103,7 @@ public final class Operations {
         amend.value().ifPresent(it -> request.setValue(Entries.message(it)));
         return switch (amend.lifetime().orElse(null)) {
             case null -> request;
-            case Lifetime.Unlimited _ -> request.setLease(0);
+            case Lifetime.Unlimited unlimited -> request.setLease(0);
             case Lifetime.Ttl ttl -> request.setTtlMillis(ttl.ttl().toMillis());
             case Lifetime.Leased leased -> request.setLease(leased.id());
         };

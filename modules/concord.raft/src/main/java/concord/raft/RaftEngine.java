@@ -183,7 +183,7 @@ final class RaftEngine implements Engine, LogListener {
             }
             throw e;
         }
-        var _ =
+        var unused =
                 watch.scheduleWithFixedDelay(
                         this::watch, 0, WATCH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         mode.awaitReady(stopped::get);

@@ -52,7 +52,7 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
     @Override
     public final void elected() {
         if (raft().leads().isPresent()) {
-            var _ = learnTime().thenRun(() -> leading(true));
+            var unused = learnTime().thenRun(() -> leading(true));
         }
     }
 

@@ -82,7 +82,7 @@ public abstract class EngineContract extends ManyCallersContract {
     @Test
     void aBlockingWriteComesAfterTheAsynchronousOnesBeforeIt() {
         for (int i = 0; i < 100; i++) {
-            var _ = store().async().put("key", Value.of(i));
+            var unused = store().async().put("key", Value.of(i));
         }
         store().put("key", Value.of("last"));
         assertEquals(Value.of("last"), store().get("key").orElseThrow().value());
@@ -93,7 +93,7 @@ public abstract class EngineContract extends ManyCallersContract {
         List<Long> order = new ArrayList<>();
         List<Thread> threads = new ArrayList<>();
         List<CompletableFuture<Void>> done = new ArrayList<>();
-        try (var _ = HeldAnswers.of(store())) {
+        try (var ignored = HeldAnswers.of(store())) {
             for (int i = 0; i < 500; i++) {
                 done.add(
                         store().async()
@@ -113,7 +113,7 @@ public abstract class EngineContract extends ManyCallersContract {
     @Test
     void anAnswerThatIsHeldUpHoldsUpNoReadAndNoStatus() throws Exception {
         store().put("key", Value.of("value"));
-        try (var _ = HeldAnswers.of(store())) {
+        try (var ignored = HeldAnswers.of(store())) {
             for (Consistency level : Consistency.values()) {
                 assertTrue(store().reading(level).get("key").isPresent());
             }
@@ -126,7 +126,7 @@ public abstract class EngineContract extends ManyCallersContract {
         CompletableFuture<Written> last = store().async().put("key", Value.of(0));
         for (int i = 1; i < 300; i++) {
             Value next = Value.of(i);
-            last = last.thenCompose(_ -> store().async().put("key", next));
+            last = last.thenCompose(written -> store().async().put("key", next));
         }
         last.join();
         assertEquals(Value.of(299), store().get("key").orElseThrow().value());

@@ -107,7 +107,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
                 }
             }
         }
-        each(_ -> true, Link::deliver);
+        each(link -> true, Link::deliver);
     }
 
     /// Cuts a member off from all others.
@@ -141,12 +141,12 @@ public final class FaultyNetwork implements Surroundings.Wire {
             isolated.clear();
             links.values().forEach(ends -> ends.values().forEach(Link::mend));
         }
-        each(_ -> true, Link::deliver);
+        each(link -> true, Link::deliver);
     }
 
     /// Drops all buffered messages. Cut links stay cut.
     public void forget() {
-        each(_ -> true, Link::forget);
+        each(link -> true, Link::forget);
     }
 
     /// Returns the number of undelivered messages.
@@ -163,8 +163,8 @@ public final class FaultyNetwork implements Surroundings.Wire {
     }
 
     private Link link(String from, String to) {
-        return links.computeIfAbsent(from, _ -> new TreeMap<>())
-                .computeIfAbsent(to, _ -> new Link(from, to));
+        return links.computeIfAbsent(from, absent -> new TreeMap<>())
+                .computeIfAbsent(to, absent -> new Link(from, to));
     }
 
     private void each(Predicate<Link> which, Consumer<Link> action) {

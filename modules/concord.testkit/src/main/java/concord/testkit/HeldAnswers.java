@@ -22,7 +22,7 @@ final class HeldAnswers implements AutoCloseable {
             CompletableFuture<Thread> ranOn = new CompletableFuture<>();
             Thread caller =
                     Thread.startVirtualThread(() -> {
-                        var _ =
+                        var unused =
                                 store.async()
                                         .put("held", Value.of("answer"))
                                         .thenRun(() -> hold(ranOn, released));

@@ -98,7 +98,7 @@ public final class Histories {
             String key = first(call.ask());
             ways(call)
                     .forEach(each ->
-                            found.computeIfAbsent(groups.of(key), _ -> new ArrayList<>())
+                            found.computeIfAbsent(groups.of(key), absent -> new ArrayList<>())
                                     .add(timed(each)));
         }
         return found;
@@ -140,7 +140,9 @@ public final class Histories {
         return switch (step) {
             case Ask.Put put -> put.when() instanceof Ask.When.At;
             case Ask.Delete delete -> delete.when() instanceof Ask.When.At;
-            case Ask.Get _, Ask.StaleGet _, Ask.Txn _ -> false;
+            case Ask.Get get -> false;
+            case Ask.StaleGet staleGet -> false;
+            case Ask.Txn txn -> false;
         };
     }
 

@@ -121,7 +121,13 @@ public final class HistoryClient {
             case Written written -> answer(written);
             case Deleted deleted -> answer(deleted);
             case Got(Optional<Entry> entry) -> answer(entry);
-            case Touched _, Page _, CountedPage _, DeletedRange _, TxnResult _ ->
+            case Touched touched -> throw new IllegalStateException("unexpected result: " + result);
+            case Page page -> throw new IllegalStateException("unexpected result: " + result);
+            case CountedPage countedPage ->
+                    throw new IllegalStateException("unexpected result: " + result);
+            case DeletedRange deletedRange ->
+                    throw new IllegalStateException("unexpected result: " + result);
+            case TxnResult txnResult ->
                     throw new IllegalStateException("unexpected result: " + result);
         };
     }
@@ -153,7 +159,9 @@ public final class HistoryClient {
             case Ask.Get(String key) -> Get.of(key);
             case Ask.Put put -> operation(put);
             case Ask.Delete delete -> operation(delete);
-            case Ask.StaleGet _, Ask.Txn _ ->
+            case Ask.StaleGet staleGet ->
+                    throw new IllegalArgumentException("not allowed within a transaction: " + ask);
+            case Ask.Txn txn ->
                     throw new IllegalArgumentException("not allowed within a transaction: " + ask);
         };
     }

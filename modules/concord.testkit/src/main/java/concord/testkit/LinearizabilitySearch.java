@@ -168,7 +168,7 @@ final class LinearizabilitySearch<S, I, O> {
         if (isMet(configuration, unknown)) {
             return false;
         }
-        met.computeIfAbsent(configuration, _ -> new ArrayList<>(1)).add(unknown);
+        met.computeIfAbsent(configuration, absent -> new ArrayList<>(1)).add(unknown);
         configurations++;
         return true;
     }

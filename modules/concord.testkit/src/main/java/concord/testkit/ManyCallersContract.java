@@ -101,7 +101,7 @@ public abstract class ManyCallersContract extends CoordinationContract {
     void aKeyIsDeletedByExactlyOneOfThoseWhoTry() throws Exception {
         for (int round = 0; round < 10; round++) {
             long revision = patient().put("key", Value.of(round)).revision();
-            List<Deleted> answers = all(_ -> patient().delete("key"));
+            List<Deleted> answers = all(ignored -> patient().delete("key"));
             assertEquals(1, answers.stream().filter(Deleted::existed).count());
             for (Deleted answer : answers) {
                 assertEquals(revision + 1, answer.revision());

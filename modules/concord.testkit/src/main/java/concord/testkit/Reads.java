@@ -14,7 +14,8 @@ final class Reads {
         switch (ask) {
             case Ask.Get(String key) -> reader.accept(key, answer);
             case Ask.StaleGet(String key) -> reader.accept(key, answer);
-            case Ask.Put _, Ask.Delete _ -> {}
+            case Ask.Put put -> {}
+            case Ask.Delete delete -> {}
             case Ask.Txn txn -> {
                 if (answer instanceof Answer.Decided decided) {
                     of(decided.succeeded() ? txn.success() : txn.failure(), decided, reader);
@@ -28,8 +29,12 @@ final class Reads {
         for (int i = 0; i < Math.min(asks.size(), decided.answers().size()); i++) {
             switch (asks.get(i)) {
                 case Ask.Get(String key) -> reader.accept(key, decided.answers().get(i));
-                case Ask.StaleGet _, Ask.Txn _ -> {}
-                case Ask.Put _, Ask.Delete _ -> {
+                case Ask.StaleGet staleGet -> {}
+                case Ask.Txn txn -> {}
+                case Ask.Put put -> {
+                    return;
+                }
+                case Ask.Delete delete -> {
                     return;
                 }
             }

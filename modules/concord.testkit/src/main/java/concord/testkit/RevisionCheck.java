@@ -98,7 +98,7 @@ final class RevisionCheck {
                     call.ask(),
                     answer,
                     (key, read) -> {
-                        if (read instanceof Answer.Found(_, long at)) {
+                        if (read instanceof Answer.Found(var value, long at)) {
                             note(newest, key, at, call);
                         }
                     });
@@ -114,7 +114,7 @@ final class RevisionCheck {
 
     private static Set<String> writes(Call call) {
         Set<String> keys = new HashSet<>();
-        WrittenByRevision.effects(call, (key, _) -> keys.add(key));
+        WrittenByRevision.effects(call, (key, ignored) -> keys.add(key));
         return keys;
     }
 
@@ -133,11 +133,13 @@ final class RevisionCheck {
                     }
                     boolean isStale =
                             switch (read) {
-                                case Answer.Found(_, long at) ->
+                                case Answer.Found(var value, long at) ->
                                         at != Answer.NO_REVISION && at < known.revision;
                                 case Answer.Absent() ->
                                         !writes.isPerhapsDeleted(key, known.revision, call.end());
-                                case Answer.Wrote _, Answer.Refused _, Answer.Decided _ -> false;
+                                case Answer.Wrote wrote -> false;
+                                case Answer.Refused refused -> false;
+                                case Answer.Decided decided -> false;
                             };
                     if (isStale) {
                         violations.add("a stale read: " + call + " after " + known.call);

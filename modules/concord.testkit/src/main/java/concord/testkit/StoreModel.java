@@ -64,12 +64,11 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             case Answer.Decided decided
                     when decided.wrote() && decided.revision() != Answer.NO_REVISION ->
                     OptionalLong.of(decided.revision());
-            case Answer.Wrote _,
-                    Answer.Decided _,
-                    Answer.Refused _,
-                    Answer.Found _,
-                    Answer.Absent _ ->
-                    OptionalLong.empty();
+            case Answer.Wrote wrote -> OptionalLong.empty();
+            case Answer.Decided decided -> OptionalLong.empty();
+            case Answer.Refused refused -> OptionalLong.empty();
+            case Answer.Found found -> OptionalLong.empty();
+            case Answer.Absent absent -> OptionalLong.empty();
         };
     }
 
@@ -86,9 +85,11 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
     @Override
     public boolean isRead(Ask ask, Answer answer) {
         return switch (answer) {
-            case Answer.Found _, Answer.Absent _, Answer.Refused _ -> true;
+            case Answer.Found found -> true;
+            case Answer.Absent absent -> true;
+            case Answer.Refused refused -> true;
             case Answer.Decided decided -> !decided.wrote();
-            case Answer.Wrote _ -> false;
+            case Answer.Wrote wrote -> false;
         };
     }
 
@@ -139,8 +140,9 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
             return switch (answer) {
                 case Answer.Decided decided -> ask instanceof Ask.Txn txn && decide(txn, decided);
                 case Answer.Wrote(long revision) -> take(ask, answer, revision);
-                case Answer.Refused _, Answer.Found _, Answer.Absent _ ->
-                        take(ask, answer, Answer.NO_REVISION);
+                case Answer.Refused refused -> take(ask, answer, Answer.NO_REVISION);
+                case Answer.Found found -> take(ask, answer, Answer.NO_REVISION);
+                case Answer.Absent absent -> take(ask, answer, Answer.NO_REVISION);
             };
         }
 
@@ -153,7 +155,8 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
                         cell(key).value() == null
                                 ? answer instanceof Answer.Refused
                                 : write(key, null, when, answer, revision);
-                case Ask.StaleGet _, Ask.Txn _ -> false;
+                case Ask.StaleGet staleGet -> false;
+                case Ask.Txn txn -> false;
             };
         }
 
@@ -163,7 +166,9 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
                         (cell(key).revision() != Answer.NO_REVISION || !isTaken(at))
                                 && set(key, cell(key).found(value, at));
                 case Answer.Absent() -> set(key, cell(key).foundAbsent());
-                case Answer.Wrote _, Answer.Refused _, Answer.Decided _ -> false;
+                case Answer.Wrote wrote -> false;
+                case Answer.Refused refused -> false;
+                case Answer.Decided decided -> false;
             };
         }
 
@@ -236,7 +241,8 @@ final class StoreModel implements Linearizability.Model<Map<String, Cell>, Ask, 
         /// call without effect need not be placed.
         boolean take(Ask ask) {
             switch (ask) {
-                case Ask.Get _, Ask.StaleGet _ -> {}
+                case Ask.Get get -> {}
+                case Ask.StaleGet staleGet -> {}
                 case Ask.Put(String key, String value, When when) -> overwrite(key, value, when);
                 case Ask.Delete(String key, When when) -> {
                     if (cell(key).value() != null) {

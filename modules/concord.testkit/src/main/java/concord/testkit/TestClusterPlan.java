@@ -16,7 +16,7 @@ public final class TestClusterPlan {
     private final int members;
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, Map<String, String>> ofMembers = new HashMap<>();
-    private Function<String, List<Observer>> observers = _ -> List.of();
+    private Function<String, List<Observer>> observers = ignored -> List.of();
     private Path directory = Path.of("");
 
     TestClusterPlan(int members) {
@@ -39,7 +39,7 @@ public final class TestClusterPlan {
 
     /// Overrides a setting for one member.
     public TestClusterPlan set(String id, String name, String text) {
-        ofMembers.computeIfAbsent(id, _ -> new HashMap<>()).put(name, text);
+        ofMembers.computeIfAbsent(id, absent -> new HashMap<>()).put(name, text);
         return this;
     }
 

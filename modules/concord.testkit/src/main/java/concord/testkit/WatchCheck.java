@@ -81,7 +81,7 @@ public final class WatchCheck {
                 .removeIf(told ->
                         told.event.type() == Change.Type.DELETE
                                 && times.getOrDefault(told.event.key(), 0) > 1);
-        known.computeIfAbsent(revision, _ -> new HashMap<>()).putAll(written);
+        known.computeIfAbsent(revision, absent -> new HashMap<>()).putAll(written);
     }
 
     private void checkAsked(WrittenByRevision writes) {
@@ -91,7 +91,7 @@ public final class WatchCheck {
                 for (Batch batch : stretch.batches()) {
                     for (Event event : batch.events()) {
                         if (isOfUnknownCall(log, batch.revision(), event, writes)) {
-                            unknown.computeIfAbsent(write(event), _ -> new TreeSet<>())
+                            unknown.computeIfAbsent(write(event), write -> new TreeSet<>())
                                     .add(batch.revision());
                         }
                     }
@@ -189,7 +189,7 @@ public final class WatchCheck {
         for (Stretch stretch : log.stretches()) {
             for (Batch batch : stretch.batches()) {
                 Map<String, Told> all =
-                        known.computeIfAbsent(batch.revision(), _ -> new HashMap<>());
+                        known.computeIfAbsent(batch.revision(), absent -> new HashMap<>());
                 for (Event event : batch.events()) {
                     @Nullable Told other =
                             all.putIfAbsent(event.key(), new Told(event, log.name()));

@@ -48,7 +48,7 @@ public final class WatchLog {
 
     /// Creates a log for a watcher of all keys.
     public WatchLog(String name) {
-        this(name, _ -> true);
+        this(name, any -> true);
     }
 
     /// Creates a log for a watcher of all change types on the matching keys.

@@ -62,7 +62,7 @@ final class WrittenByRevision {
                 (key, value) -> {
                     values.put(new KeyAt(key, revision), value);
                     if (value.isEmpty()) {
-                        deletions.computeIfAbsent(key, _ -> new TreeSet<>()).add(revision);
+                        deletions.computeIfAbsent(key, absent -> new TreeSet<>()).add(revision);
                     }
                 });
     }
@@ -70,7 +70,8 @@ final class WrittenByRevision {
     /// Collects the distinct writes that a call may perform, in either branch.
     private static void writes(Ask ask, Set<Write> found) {
         switch (ask) {
-            case Ask.Get _, Ask.StaleGet _ -> {}
+            case Ask.Get get -> {}
+            case Ask.StaleGet staleGet -> {}
             case Ask.Put put -> found.add(new Write(put.key(), Optional.of(put.value())));
             case Ask.Delete delete -> found.add(new Write(delete.key(), Optional.empty()));
             case Ask.Txn txn -> {
@@ -82,7 +83,7 @@ final class WrittenByRevision {
 
     private void perhaps(Set<Write> writes, Call call) {
         writes.forEach(write ->
-                perhaps.computeIfAbsent(write.key, _ -> new ArrayList<>())
+                perhaps.computeIfAbsent(write.key, absent -> new ArrayList<>())
                         .add(new Perhaps(write.value, call)));
     }
 
@@ -91,8 +92,10 @@ final class WrittenByRevision {
         return switch (call.answer()) {
             case Answer.Wrote(long revision) -> revision;
             case Answer.Decided decided when decided.wrote() -> decided.revision();
-            case Answer.Decided _, Answer.Refused _, Answer.Found _, Answer.Absent _ ->
-                    Answer.NO_REVISION;
+            case Answer.Decided decided -> Answer.NO_REVISION;
+            case Answer.Refused refused -> Answer.NO_REVISION;
+            case Answer.Found found -> Answer.NO_REVISION;
+            case Answer.Absent absent -> Answer.NO_REVISION;
             case null -> Answer.NO_REVISION;
         };
     }
@@ -101,7 +104,7 @@ final class WrittenByRevision {
     /// last write to a key wins.
     static void effects(Call call, BiConsumer<String, Optional<String>> effect) {
         switch (call.answer()) {
-            case Answer.Wrote _ -> effect(call.ask(), effect);
+            case Answer.Wrote wrote -> effect(call.ask(), effect);
             case Answer.Decided decided when call.ask() instanceof Ask.Txn txn -> {
                 List<Ask> asks = decided.succeeded() ? txn.success() : txn.failure();
                 for (int i = 0; i < Math.min(asks.size(), decided.answers().size()); i++) {
@@ -110,7 +113,10 @@ final class WrittenByRevision {
                     }
                 }
             }
-            case Answer.Decided _, Answer.Refused _, Answer.Found _, Answer.Absent _ -> {}
+            case Answer.Decided decided -> {}
+            case Answer.Refused refused -> {}
+            case Answer.Found found -> {}
+            case Answer.Absent absent -> {}
             case null -> {}
         }
     }
@@ -119,7 +125,9 @@ final class WrittenByRevision {
         switch (ask) {
             case Ask.Put put -> effect.accept(put.key(), Optional.of(put.value()));
             case Ask.Delete delete -> effect.accept(delete.key(), Optional.empty());
-            case Ask.Get _, Ask.StaleGet _, Ask.Txn _ -> {}
+            case Ask.Get get -> {}
+            case Ask.StaleGet staleGet -> {}
+            case Ask.Txn txn -> {}
         }
     }
 

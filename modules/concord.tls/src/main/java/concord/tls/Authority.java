@@ -146,7 +146,7 @@ public final class Authority {
     }
 
     private static byte[] alternative(String host) {
-        return CertificatePlan.address(host)
+        return IpLiteral.parse(host)
                 .map(address -> Der.tagged(0x87, address.getAddress()))
                 .orElseGet(() -> Der.tagged(0x82, host.getBytes(StandardCharsets.US_ASCII)));
     }

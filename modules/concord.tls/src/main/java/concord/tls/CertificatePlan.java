@@ -1,10 +1,8 @@
 package concord.tls;
 
 import concord.core.ConcordException;
-import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The specification of a certificate to issue.
@@ -43,26 +41,13 @@ public record CertificatePlan(
                     "'" + name + "' cannot be the name of a certificate");
         }
         for (String host : hosts) {
-            if (address(host).isEmpty() && !HOST.matcher(host).matches()) {
+            if (IpLiteral.parse(host).isEmpty() && !HOST.matcher(host).matches()) {
                 throw new ConcordException.InvalidRequest(
                         "'"
                                 + host
                                 + "' is neither a host name nor an IP address; it must be one, such"
                                 + " as db.example.com, *.example.com, 10.0.0.7 or fd00::7");
             }
-        }
-    }
-
-    /// Parses an IP literal; empty for a host name.
-    static Optional<InetAddress> address(String host) {
-        boolean canBeOne = host.contains(":") || host.matches("\\d+\\.\\d+\\.\\d+\\.\\d+");
-        if (!canBeOne || host.contains("%")) { // a zone id is local to one machine
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(InetAddress.ofLiteral(host));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
         }
     }
 }

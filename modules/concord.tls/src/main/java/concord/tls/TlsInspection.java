@@ -66,10 +66,9 @@ public final class TlsInspection {
 
     /// Returns whether the certificate is valid for a host name or IP address.
     public boolean covers(String host) {
-        Optional<InetAddress> address = CertificatePlan.address(host);
+        Optional<InetAddress> address = IpLiteral.parse(host);
         if (address.isPresent()) {
-            return named(ADDRESS).stream()
-                    .anyMatch(each -> CertificatePlan.address(each).equals(address));
+            return named(ADDRESS).stream().anyMatch(each -> IpLiteral.parse(each).equals(address));
         }
         String name = host.toLowerCase(Locale.ROOT);
         String anyBeside = name.replaceFirst("^[^.]+", "*");

@@ -37,7 +37,7 @@ final class AuditRoutes {
         Iterator<String> each = lines.iterator();
         try {
             // Fail now, while an error response can still be sent.
-            var _ = each.hasNext();
+            var unused = each.hasNext();
         } catch (RuntimeException e) {
             lines.close();
             throw e;

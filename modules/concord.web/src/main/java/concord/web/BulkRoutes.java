@@ -148,8 +148,17 @@ final class BulkRoutes {
                 ok(json);
                 json.flag("deleted", deleted.existed());
             }
-            case Written _, Touched _ -> ok(json);
-            case Got _, Page _, CountedPage _, DeletedRange _, TxnResult _ ->
+            case Written written -> ok(json);
+            case Touched touched -> ok(json);
+            case Got got ->
+                    throw new IllegalStateException("a bulk write has no result like " + result);
+            case Page page ->
+                    throw new IllegalStateException("a bulk write has no result like " + result);
+            case CountedPage countedPage ->
+                    throw new IllegalStateException("a bulk write has no result like " + result);
+            case DeletedRange deletedRange ->
+                    throw new IllegalStateException("a bulk write has no result like " + result);
+            case TxnResult txnResult ->
                     throw new IllegalStateException("a bulk write has no result like " + result);
         }
     }

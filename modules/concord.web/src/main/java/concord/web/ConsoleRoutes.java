@@ -53,7 +53,7 @@ final class ConsoleRoutes {
         String files = ConsoleProvider.PATH + "/{file...}";
         return console.isEnabled(settings)
                 ? List.of(
-                        Route.page(ConsoleProvider.PATH, _ -> ADD_SLASH),
+                        Route.page(ConsoleProvider.PATH, exchange -> ADD_SLASH),
                         Route.page(files, exchange -> file(console, exchange)))
                 : List.of(disabled(ConsoleProvider.PATH), disabled(files));
     }
@@ -66,7 +66,7 @@ final class ConsoleRoutes {
                                 + " module concord.console)");
         return Route.page(
                 path,
-                _ -> {
+                exchange -> {
                     throw failure.exception();
                 });
     }

@@ -40,6 +40,6 @@ final class DocsRoutes {
 
     private static Route file(String path, String resource, String type) {
         Answer answer = Answer.text(type, Resources.read(resource)).with(POLICY).with(FOR_AN_HOUR);
-        return Route.page(path, _ -> answer);
+        return Route.page(path, exchange -> answer);
     }
 }

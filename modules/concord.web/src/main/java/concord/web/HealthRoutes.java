@@ -21,8 +21,8 @@ final class HealthRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/health", _ -> healthy()),
-                Route.get("/health/live", _ -> state("live")),
+                Route.get("/health", exchange -> healthy()),
+                Route.get("/health/live", exchange -> state("live")),
                 Route.get("/health/ready", this::ready));
     }
 

@@ -29,7 +29,7 @@ final class Listed implements Iterator<Entry> {
         this.entries = entries;
         this.left = limit;
         // Fail now, while an error response can still be sent.
-        var _ = this.entries.hasNext();
+        var unused = this.entries.hasNext();
     }
 
     /// Responds with `{"entries":[…],"next_cursor":…}` for a range.

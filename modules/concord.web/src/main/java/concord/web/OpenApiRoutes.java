@@ -14,6 +14,7 @@ final class OpenApiRoutes {
     private final ByteBuffer document = Resources.read(DOCUMENT);
 
     List<Route> routes() {
-        return List.of(Route.get("/" + DOCUMENT, _ -> Answer.text("application/json", document)));
+        return List.of(
+                Route.get("/" + DOCUMENT, exchange -> Answer.text("application/json", document)));
     }
 }

@@ -36,7 +36,7 @@ final class OperatorRoutes {
     }
 
     private static Answer answer(Exchange exchange, OperatorPage page) {
-        var _ = exchange.access().status(); // throws if the token is not valid
+        exchange.access().status(); // throws if the token is not valid
         String type = page.mediaType(exchange.header(HeaderNames.ACCEPT));
         var text = new StringWriter();
         try {

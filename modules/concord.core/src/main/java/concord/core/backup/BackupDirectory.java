@@ -88,7 +88,7 @@ public record BackupDirectory(Path path) {
     public Backup receive(Function<OutputStream, Backup> source) {
         try {
             return temporarily(temporary -> {
-                try (Unfinished _ = new Unfinished(temporary)) {
+                try (Unfinished ignored = new Unfinished(temporary)) {
                     Backup backup;
                     try (OutputStream out =
                             new BufferedOutputStream(Files.newOutputStream(temporary), BUFFER)) {

@@ -66,7 +66,7 @@ public final class BackupSchedule implements AutoCloseable {
                 due = newest().plus(interval);
                 if (!clock.instant().isBefore(due)) {
                     due = backups.create().createdAt().plus(interval);
-                    var _ = backups.cleanup();
+                    backups.cleanup();
                 }
             } catch (RuntimeException e) { // a bug must not silently end the schedule
                 if (closed.getCount() > 0) {

@@ -134,7 +134,7 @@ public final class LocalBackups implements Backups {
         calls.awaitBarrier(context.reading(Consistency.STRONG));
         CompletableFuture<BackupImage> asked = machine.backup();
         try {
-            var _ = calls.write(new Command.Tick(0), reply -> reply, context.timeout());
+            calls.write(new Command.Tick(0), reply -> reply, context.timeout());
             return asked.join(); // the entry has been applied here
         } catch (RuntimeException | Error e) {
             if (!asked.cancel(false)) {

@@ -52,12 +52,11 @@ final class Restoration {
                             "the backup was truncated while it was being read; nothing was"
                                     + " changed");
                 }
-                var _ =
-                        calls.write(
-                                new RestoreCommand.Append(
-                                        id, offset, StoredValue.raw(piece).deflated(LEVEL)),
-                                reply -> reply,
-                                PATIENCE);
+                calls.write(
+                        new RestoreCommand.Append(
+                                id, offset, StoredValue.raw(piece).deflated(LEVEL)),
+                        reply -> reply,
+                        PATIENCE);
                 offset += piece.length;
             }
             return calls.write(
@@ -72,7 +71,7 @@ final class Restoration {
     private void abort(Throwable why) {
         boolean interrupted = Thread.interrupted(); // send the abort even if interrupted
         try {
-            var _ = calls.write(new RestoreCommand.Abort(id), reply -> reply, ABORT_PATIENCE);
+            calls.write(new RestoreCommand.Abort(id), reply -> reply, ABORT_PATIENCE);
         } catch (RuntimeException e) {
             why.addSuppressed(e); // the chunks will expire
         } finally {

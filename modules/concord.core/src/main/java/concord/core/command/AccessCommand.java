@@ -29,7 +29,7 @@ public sealed interface AccessCommand extends Command {
             roles = List.copyOf(roles);
             Token.check(name, roles);
             if (ttlMillis != 0) {
-                var _ = Lifetime.checked(Duration.ofMillis(ttlMillis));
+                Lifetime.checked(Duration.ofMillis(ttlMillis));
             }
         }
     }

@@ -127,7 +127,7 @@ final class Bytes {
     /// Writes a condition that is not [Condition#ALWAYS].
     static void write(Sink sink, Condition condition) {
         switch (condition) {
-            case Condition.Always _ -> throw new IllegalArgumentException("no condition");
+            case Condition.Always always -> throw new IllegalArgumentException("no condition");
             case Condition.Exists(boolean present) -> {
                 sink.putByte(EXISTS);
                 write(sink, present);

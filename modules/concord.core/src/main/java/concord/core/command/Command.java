@@ -42,26 +42,41 @@ public sealed interface Command
     default boolean addsData() {
         return switch (this) {
             case Write(var mutation) -> addsData(mutation);
-            case CreateIndex _, Grant _, GrantChosen _ -> true;
+            case CreateIndex createIndex -> true;
+            case Grant grant -> true;
+            case GrantChosen grantChosen -> true;
             case Transact(Txn txn) -> addsData(txn);
-            case Permitted(_, Command command) -> command.addsData();
+            case Permitted(var permit, Command command) -> command.addsData();
             // A full store must still record a compaction or the removal of a user.
-            case SetAttribute _ -> false;
-            case Tick _, DeleteWhere _, DropIndex _, KeepAlive _, Revoke _, ContinueAbove _ ->
-                    false;
+            case SetAttribute setAttribute -> false;
+            case Tick tick -> false;
+            case DeleteWhere deleteWhere -> false;
+            case DropIndex dropIndex -> false;
+            case KeepAlive keepAlive -> false;
+            case Revoke revoke -> false;
+            case ContinueAbove above -> false;
             // Without the root token no client could log in to free space.
             case AccessCommand.CreateToken token -> !token.first();
-            case AccessCommand.PutRole _ -> true;
-            case AccessCommand.RevokeToken _, AccessCommand.DropRole _ -> false;
-            case RestoreCommand.Begin _, RestoreCommand.Append _, RestoreCommand.Commit _ -> true;
-            case RestoreCommand.Abort _ -> false;
+            case AccessCommand.PutRole putRole -> true;
+            case AccessCommand.RevokeToken revokeToken -> false;
+            case AccessCommand.DropRole dropRole -> false;
+            case RestoreCommand.Begin begin -> true;
+            case RestoreCommand.Append append -> true;
+            case RestoreCommand.Commit commit -> true;
+            case RestoreCommand.Abort abort -> false;
         };
     }
 
     private static boolean addsData(Operation operation) {
         return switch (operation) {
-            case Put _, Amend _ -> true;
-            case Delete _, Touch _, DeleteRange _, Get _, Range _, CountedRange _ -> false;
+            case Put put -> true;
+            case Amend amend -> true;
+            case Delete delete -> false;
+            case Touch touch -> false;
+            case DeleteRange deleteRange -> false;
+            case Get get -> false;
+            case Range range -> false;
+            case CountedRange countedRange -> false;
             case Txn txn ->
                     txn.success().stream().anyMatch(it -> addsData(it))
                             || txn.failure().stream().anyMatch(it -> addsData(it));
@@ -71,7 +86,7 @@ public sealed interface Command
     /// Whether this is an everyday write that compares no JSON, and so is applied without deep
     /// recursion.
     default boolean isFlat() {
-        if (this instanceof Permitted(_, Command command)) {
+        if (this instanceof Permitted(var permit, Command command)) {
             return command.isFlat();
         }
         if (this instanceof Transact(Txn txn)) {
@@ -93,13 +108,13 @@ public sealed interface Command
 
     private static boolean isFlat(Condition condition) {
         return switch (condition) {
-            case Condition.Always _,
-                    Condition.Exists _,
-                    Condition.Numbered _,
-                    Condition.Bytewise _ ->
-                    true;
-            case Condition.UpTo(_, Condition each) -> isFlat(each);
-            case Condition.Valued _, Condition.Where _ -> false;
+            case Condition.Always always -> true;
+            case Condition.Exists exists -> true;
+            case Condition.Numbered numbered -> true;
+            case Condition.Bytewise bytewise -> true;
+            case Condition.UpTo(var end, Condition each) -> isFlat(each);
+            case Condition.Valued valued -> false;
+            case Condition.Where where -> false;
         };
     }
 

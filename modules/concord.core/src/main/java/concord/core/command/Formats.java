@@ -23,19 +23,19 @@ final class Formats {
         return switch (command) {
             case Command.Write(var mutation) -> of(mutation);
             case Command.Transact(Txn txn) -> ofOutermost(txn);
-            case Command.Tick _,
-                    Command.DeleteWhere _,
-                    Command.CreateIndex _,
-                    Command.DropIndex _,
-                    Command.Grant _,
-                    Command.KeepAlive _,
-                    Command.Revoke _ ->
-                    2;
-            case AccessCommand _ -> 3;
-            case RestoreCommand _ -> 4;
-            case Command.GrantChosen _, Command.SetAttribute _ -> 5;
-            case Command.ContinueAbove _ -> 6;
-            case Command.Permitted(_, Command permitted) ->
+            case Command.Tick tick -> 2;
+            case Command.DeleteWhere deleteWhere -> 2;
+            case Command.CreateIndex createIndex -> 2;
+            case Command.DropIndex dropIndex -> 2;
+            case Command.Grant grant -> 2;
+            case Command.KeepAlive keepAlive -> 2;
+            case Command.Revoke revoke -> 2;
+            case AccessCommand accessCommand -> 3;
+            case RestoreCommand restoreCommand -> 4;
+            case Command.GrantChosen grantChosen -> 5;
+            case Command.SetAttribute setAttribute -> 5;
+            case Command.ContinueAbove above -> 6;
+            case Command.Permitted(var permit, Command permitted) ->
                     Math.max(PermitCodec.FORMAT, of(permitted));
         };
     }
@@ -63,20 +63,25 @@ final class Formats {
                             ? 5
                             : of(put.condition());
             case Delete delete -> of(delete.condition());
-            case Touch _, Get _, Range _ -> 2;
-            case Amend _, CountedRange _, DeleteRange _, Txn _ -> 5;
+            case Touch touch -> 2;
+            case Get get -> 2;
+            case Range range -> 2;
+            case Amend amend -> 5;
+            case CountedRange countedRange -> 5;
+            case DeleteRange deleteRange -> 5;
+            case Txn txn -> 5;
         };
     }
 
     private static int of(Condition condition) {
         return switch (condition) {
-            case Condition.Always _,
-                    Condition.Exists _,
-                    Condition.Numbered _,
-                    Condition.Valued _,
-                    Condition.Where _ ->
-                    2;
-            case Condition.Bytewise _, Condition.UpTo _ -> 5;
+            case Condition.Always always -> 2;
+            case Condition.Exists exists -> 2;
+            case Condition.Numbered numbered -> 2;
+            case Condition.Valued valued -> 2;
+            case Condition.Where where -> 2;
+            case Condition.Bytewise bytewise -> 5;
+            case Condition.UpTo upTo -> 5;
         };
     }
 }

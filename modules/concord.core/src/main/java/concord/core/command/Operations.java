@@ -141,7 +141,7 @@ final class Operations {
     /// Writes flags together with that of a lifetime, then the lifetime.
     private static void write(Sink sink, int flags, Lifetime lifetime) {
         switch (lifetime) {
-            case Lifetime.Unlimited _ -> sink.putByte(flags);
+            case Lifetime.Unlimited unlimited -> sink.putByte(flags);
             case Lifetime.Ttl(Duration ttl) -> {
                 sink.putByte(flags | TTL);
                 sink.putLong(ttl.toMillis());

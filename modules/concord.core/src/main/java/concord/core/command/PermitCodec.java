@@ -25,7 +25,7 @@ final class PermitCodec {
     static void write(Sink sink, Permit permit) {
         sink.putByte(PERMITTED);
         switch (permit) {
-            case Permit.Anonymous _ -> sink.putByte(ANONYMOUS);
+            case Permit.Anonymous anonymous -> sink.putByte(ANONYMOUS);
             case Permit.OfToken(String id, long digest) -> {
                 sink.putByte(OF_TOKEN);
                 Bytes.write(sink, id);

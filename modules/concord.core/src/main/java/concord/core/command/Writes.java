@@ -26,8 +26,13 @@ public final class Writes {
                 switch (operation) {
                     case Put put -> put.lifetime();
                     case Amend amend -> amend.lifetime().orElse(Lifetime.UNLIMITED);
-                    case Delete _, Touch _, DeleteRange _, Get _, Range _, CountedRange _, Txn _ ->
-                            Lifetime.UNLIMITED;
+                    case Delete delete -> Lifetime.UNLIMITED;
+                    case Touch touch -> Lifetime.UNLIMITED;
+                    case DeleteRange deleteRange -> Lifetime.UNLIMITED;
+                    case Get get -> Lifetime.UNLIMITED;
+                    case Range range -> Lifetime.UNLIMITED;
+                    case CountedRange countedRange -> Lifetime.UNLIMITED;
+                    case Txn txn -> Lifetime.UNLIMITED;
                 };
         return lifetime instanceof Lifetime.Leased(long id) ? id : 0;
     }
@@ -37,7 +42,13 @@ public final class Writes {
         return switch (operation) {
             case Put put -> put.value();
             case Amend amend -> amend.value().orElse(null);
-            case Delete _, Touch _, DeleteRange _, Get _, Range _, CountedRange _, Txn _ -> null;
+            case Delete delete -> null;
+            case Touch touch -> null;
+            case DeleteRange deleteRange -> null;
+            case Get get -> null;
+            case Range range -> null;
+            case CountedRange countedRange -> null;
+            case Txn txn -> null;
         };
     }
 

@@ -38,7 +38,7 @@ record AuditFace(Handler handler, Context context) implements AuditTrail {
 
     @Override
     public void rotate() {
-        var _ = handler.handle(new AuditRequest.Rotate(), context);
+        handler.handle(new AuditRequest.Rotate(), context);
     }
 
     @Override

@@ -22,22 +22,22 @@ record ClusterFace(Handler handler, Context context) implements Cluster {
 
     @Override
     public void add(String id, String address) {
-        var _ = handler.handle(new MemberRequest.Add(id, address), context);
+        handler.handle(new MemberRequest.Add(id, address), context);
     }
 
     @Override
     public void remove(String id) {
-        var _ = handler.handle(new MemberRequest.Remove(id), context);
+        handler.handle(new MemberRequest.Remove(id), context);
     }
 
     @Override
     public void replace(String id, String newId, String address) {
-        var _ = handler.handle(new MemberRequest.Replace(id, newId, address), context);
+        handler.handle(new MemberRequest.Replace(id, newId, address), context);
     }
 
     @Override
     public void transfer(String id) {
-        var _ = handler.handle(new MemberRequest.Transfer(id), context);
+        handler.handle(new MemberRequest.Transfer(id), context);
     }
 
     @Override

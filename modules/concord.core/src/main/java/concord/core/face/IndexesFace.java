@@ -17,7 +17,7 @@ record IndexesFace(Handler handler, Context context) implements Indexes {
 
     @Override
     public void create(Index index) {
-        var _ = handler.handle(new IndexRequest.Create(index), context);
+        handler.handle(new IndexRequest.Create(index), context);
     }
 
     @Override

@@ -30,7 +30,7 @@ record LeasesFace(Handler handler, Context context) implements Leases {
 
     @Override
     public void revoke(long id) {
-        var _ = handler.handle(new LeaseRequest.Revoke(id), context);
+        handler.handle(new LeaseRequest.Revoke(id), context);
     }
 
     @Override

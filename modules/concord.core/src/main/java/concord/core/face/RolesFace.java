@@ -13,7 +13,7 @@ record RolesFace(Handler handler, Context context) implements AccessRoles {
 
     @Override
     public void put(AccessRole role) {
-        var _ = handler.handle(new AccessRequest.PutRole(role), context);
+        handler.handle(new AccessRequest.PutRole(role), context);
     }
 
     @Override

@@ -68,7 +68,7 @@ record Authorizer(Handler next, Caller caller) {
                 caller.requireValid();
                 check(operations, context);
             }
-            case KeyRequest.ReadAt(Key key, _) -> caller.require(READ, key);
+            case KeyRequest.ReadAt(Key key, var revision) -> caller.require(READ, key);
             case KeyRequest.ReadAll(List<Key> keys) -> {
                 caller.requireValid();
                 keys.forEach(key -> caller.require(READ, key));
@@ -86,54 +86,57 @@ record Authorizer(Handler next, Caller caller) {
             }
             case KeyRequest.Explain(var query) -> caller.require(READ, KeyRequest.range(query));
             case KeyRequest.Follow(var watch) -> caller.require(READ, watch.range());
-            case KeyRequest.Compact _ -> caller.requireAdmin("compacting the history");
+            case KeyRequest.Compact compact -> caller.requireAdmin("compacting the history");
 
             // An index is over all keys, so looking one up needs to read all of them.
-            case IndexRequest.Create _ -> caller.requireAdmin("creating an index");
-            case IndexRequest.Drop _ -> caller.requireAdmin("dropping an index");
-            case IndexRequest.Get _, IndexRequest.ListAll _ -> caller.requireValid();
-            case IndexRequest.LookUp _ -> caller.requireEverywhere(READ, LOOKUP);
+            case IndexRequest.Create create -> caller.requireAdmin("creating an index");
+            case IndexRequest.Drop drop -> caller.requireAdmin("dropping an index");
+            case IndexRequest.Get get -> caller.requireValid();
+            case IndexRequest.ListAll listAll -> caller.requireValid();
+            case IndexRequest.LookUp lookUp -> caller.requireEverywhere(READ, LOOKUP);
 
             // A lease needs the permission on all of its keys: DELETE to revoke it, WRITE to renew
             // it, READ to list them. A lease without keys has no owner and needs the permission on
             // any key.
-            case LeaseRequest.Grant _, LeaseRequest.GrantChosen _ -> caller.requireSomewhere(WRITE);
+            case LeaseRequest.Grant grant -> caller.requireSomewhere(WRITE);
+            case LeaseRequest.GrantChosen grantChosen -> caller.requireSomewhere(WRITE);
             case LeaseRequest.KeepAlive(long id) -> check(WRITE, id, context);
             case LeaseRequest.Revoke(long id) -> check(DELETE, id, context);
-            case LeaseRequest.Get _, LeaseRequest.ListAll _ -> caller.requireValid();
-            case LeaseRequest.Keys _ -> caller.requireSomewhere(READ);
+            case LeaseRequest.Get get -> caller.requireValid();
+            case LeaseRequest.ListAll listAll -> caller.requireValid();
+            case LeaseRequest.Keys keys -> caller.requireSomewhere(READ);
 
-            case AccessRequest.CreateToken _,
-                    AccessRequest.GetToken _,
-                    AccessRequest.ListTokens _,
-                    AccessRequest.RevokeToken _ ->
-                    caller.requireAdmin("managing tokens");
-            case AccessRequest.PutRole _,
-                    AccessRequest.GetRole _,
-                    AccessRequest.ListRoles _,
-                    AccessRequest.DropRole _ ->
-                    caller.requireAdmin("managing roles");
+            case AccessRequest.CreateToken createToken -> caller.requireAdmin("managing tokens");
+            case AccessRequest.GetToken getToken -> caller.requireAdmin("managing tokens");
+            case AccessRequest.ListTokens listTokens -> caller.requireAdmin("managing tokens");
+            case AccessRequest.RevokeToken revokeToken -> caller.requireAdmin("managing tokens");
+            case AccessRequest.PutRole putRole -> caller.requireAdmin("managing roles");
+            case AccessRequest.GetRole getRole -> caller.requireAdmin("managing roles");
+            case AccessRequest.ListRoles listRoles -> caller.requireAdmin("managing roles");
+            case AccessRequest.DropRole dropRole -> caller.requireAdmin("managing roles");
 
-            case MemberRequest.GetStatus _,
-                    MemberRequest.GetTime _,
-                    MemberRequest.GetIdentity _,
-                    MemberRequest.ListMembers _ ->
-                    caller.requireValid();
-            case MemberRequest.Add _, MemberRequest.Remove _, MemberRequest.Replace _ ->
-                    caller.requireAdmin("changing the members");
-            case MemberRequest.Transfer _ -> caller.requireAdmin("transferring leadership");
+            case MemberRequest.GetStatus getStatus -> caller.requireValid();
+            case MemberRequest.GetTime getTime -> caller.requireValid();
+            case MemberRequest.GetIdentity getIdentity -> caller.requireValid();
+            case MemberRequest.ListMembers listMembers -> caller.requireValid();
+            case MemberRequest.Add add -> caller.requireAdmin("changing the members");
+            case MemberRequest.Remove remove -> caller.requireAdmin("changing the members");
+            case MemberRequest.Replace replace -> caller.requireAdmin("changing the members");
+            case MemberRequest.Transfer transfer -> caller.requireAdmin("transferring leadership");
             // Not a plain read: every member hashes its whole state, and divergent members stop.
-            case MemberRequest.CompareStates _ ->
+            case MemberRequest.CompareStates states ->
                     caller.requireAdmin("comparing the members' states");
 
             // A backup holds every key, and a restore replaces every token.
-            case BackupRequest<?> _ -> caller.requireAdmin("managing backups");
+            case BackupRequest<?> backupRequest -> caller.requireAdmin("managing backups");
             // The trail reveals the activity of all callers.
-            case AuditRequest<?> _ -> caller.requireAdmin("the audit trail");
+            case AuditRequest<?> auditRequest -> caller.requireAdmin("the audit trail");
 
             case ProtocolRequest.Inspect(Txn txn) -> check(txn, context);
-            case ProtocolRequest.GetRevision _ -> caller.requireValid();
-            case ProtocolRequest.GetAttribute _, ProtocolRequest.SetAttribute _ ->
+            case ProtocolRequest.GetRevision getRevision -> caller.requireValid();
+            case ProtocolRequest.GetAttribute getAttribute ->
+                    caller.requireAdmin("managing users and protocol state");
+            case ProtocolRequest.SetAttribute setAttribute ->
                     caller.requireAdmin("managing users and protocol state");
         }
     }
@@ -160,13 +163,13 @@ record Authorizer(Handler next, Caller caller) {
     private Object readable(Request<?> request, Object answer) {
         return switch (request) {
             case KeyRequest.StreamRange(Range range) ->
-                    entries(answer).peek(_ -> caller.require(READ, range));
+                    entries(answer).peek(entry -> caller.require(READ, range));
             case KeyRequest.StreamFound(var query) -> {
                 Range range = KeyRequest.range(query);
-                yield entries(answer).peek(_ -> caller.require(READ, range));
+                yield entries(answer).peek(entry -> caller.require(READ, range));
             }
-            case IndexRequest.LookUp _ ->
-                    entries(answer).peek(_ -> caller.requireEverywhere(READ, LOOKUP));
+            case IndexRequest.LookUp lookUp ->
+                    entries(answer).peek(entry -> caller.requireEverywhere(READ, LOOKUP));
             case LeaseRequest.Keys(long id) -> {
                 check(READ, keys(answer), id);
                 yield answer;

@@ -51,7 +51,7 @@ public final class Caller {
 
     /// @throws ConcordException.Unauthorized when the token is not valid
     void requireValid() {
-        var _ = principal.get();
+        var unused = principal.get();
     }
 
     /// The token.

@@ -22,60 +22,57 @@ enum Enforcement {
 
     static Enforcement of(Request<?> request) {
         return switch (request) {
-            case KeyRequest.Write<?> _,
-                    KeyRequest.Execute _,
-                    KeyRequest.ExecuteAll _,
-                    KeyRequest.DeleteFound _,
-                    KeyRequest.Compact _,
-                    IndexRequest.Create _,
-                    IndexRequest.Drop _,
-                    LeaseRequest.Grant _,
-                    LeaseRequest.GrantChosen _,
-                    LeaseRequest.KeepAlive _,
-                    LeaseRequest.Revoke _,
-                    AccessRequest.CreateToken _,
-                    AccessRequest.RevokeToken _,
-                    AccessRequest.PutRole _,
-                    AccessRequest.DropRole _,
-                    ProtocolRequest.SetAttribute _ ->
-                    WRITE;
-            case ProtocolRequest.Inspect _,
-                    ProtocolRequest.GetRevision _,
-                    ProtocolRequest.GetAttribute _,
-                    KeyRequest.Read _,
-                    KeyRequest.ReadAt _,
-                    KeyRequest.ReadAll _,
-                    KeyRequest.ListRange _,
-                    KeyRequest.StreamRange _,
-                    KeyRequest.CountRange _,
-                    KeyRequest.Find _,
-                    KeyRequest.StreamFound _,
-                    KeyRequest.CountFound _,
-                    KeyRequest.Explain _,
-                    KeyRequest.Follow _,
-                    IndexRequest.Get _,
-                    IndexRequest.ListAll _,
-                    IndexRequest.LookUp _,
-                    LeaseRequest.Get _,
-                    LeaseRequest.Keys _,
-                    LeaseRequest.ListAll _,
-                    AccessRequest.GetToken _,
-                    AccessRequest.ListTokens _,
-                    AccessRequest.GetRole _,
-                    AccessRequest.ListRoles _,
-                    MemberRequest.GetStatus _,
-                    MemberRequest.GetTime _,
-                    MemberRequest.GetIdentity _,
-                    MemberRequest.ListMembers _ ->
-                    READ;
-            case MemberRequest.Add _,
-                    MemberRequest.Remove _,
-                    MemberRequest.Replace _,
-                    MemberRequest.Transfer _,
-                    MemberRequest.CompareStates _,
-                    BackupRequest<?> _,
-                    AuditRequest<?> _ ->
-                    ADMINISTRATION;
+            case KeyRequest.Write<?> write -> WRITE;
+            case KeyRequest.Execute execute -> WRITE;
+            case KeyRequest.ExecuteAll executeAll -> WRITE;
+            case KeyRequest.DeleteFound deleteFound -> WRITE;
+            case KeyRequest.Compact compact -> WRITE;
+            case IndexRequest.Create create -> WRITE;
+            case IndexRequest.Drop drop -> WRITE;
+            case LeaseRequest.Grant grant -> WRITE;
+            case LeaseRequest.GrantChosen grantChosen -> WRITE;
+            case LeaseRequest.KeepAlive keepAlive -> WRITE;
+            case LeaseRequest.Revoke revoke -> WRITE;
+            case AccessRequest.CreateToken createToken -> WRITE;
+            case AccessRequest.RevokeToken revokeToken -> WRITE;
+            case AccessRequest.PutRole putRole -> WRITE;
+            case AccessRequest.DropRole dropRole -> WRITE;
+            case ProtocolRequest.SetAttribute setAttribute -> WRITE;
+            case ProtocolRequest.Inspect inspect -> READ;
+            case ProtocolRequest.GetRevision getRevision -> READ;
+            case ProtocolRequest.GetAttribute getAttribute -> READ;
+            case KeyRequest.Read read -> READ;
+            case KeyRequest.ReadAt readAt -> READ;
+            case KeyRequest.ReadAll readAll -> READ;
+            case KeyRequest.ListRange listRange -> READ;
+            case KeyRequest.StreamRange streamRange -> READ;
+            case KeyRequest.CountRange countRange -> READ;
+            case KeyRequest.Find find -> READ;
+            case KeyRequest.StreamFound streamFound -> READ;
+            case KeyRequest.CountFound countFound -> READ;
+            case KeyRequest.Explain explain -> READ;
+            case KeyRequest.Follow follow -> READ;
+            case IndexRequest.Get get -> READ;
+            case IndexRequest.ListAll listAll -> READ;
+            case IndexRequest.LookUp lookUp -> READ;
+            case LeaseRequest.Get get -> READ;
+            case LeaseRequest.Keys keys -> READ;
+            case LeaseRequest.ListAll listAll -> READ;
+            case AccessRequest.GetToken getToken -> READ;
+            case AccessRequest.ListTokens listTokens -> READ;
+            case AccessRequest.GetRole getRole -> READ;
+            case AccessRequest.ListRoles listRoles -> READ;
+            case MemberRequest.GetStatus getStatus -> READ;
+            case MemberRequest.GetTime getTime -> READ;
+            case MemberRequest.GetIdentity getIdentity -> READ;
+            case MemberRequest.ListMembers listMembers -> READ;
+            case MemberRequest.Add add -> ADMINISTRATION;
+            case MemberRequest.Remove remove -> ADMINISTRATION;
+            case MemberRequest.Replace replace -> ADMINISTRATION;
+            case MemberRequest.Transfer transfer -> ADMINISTRATION;
+            case MemberRequest.CompareStates states -> ADMINISTRATION;
+            case BackupRequest<?> backupRequest -> ADMINISTRATION;
+            case AuditRequest<?> auditRequest -> ADMINISTRATION;
         };
     }
 }

@@ -73,7 +73,7 @@ public final class Gate {
             AttributeTable attributes = machine.attributes();
             Permit permit =
                     switch (caller.principal()) {
-                        case Anyone _ -> Permit.ANONYMOUS;
+                        case Anyone anyone -> Permit.ANONYMOUS;
                         case Known known -> tokens.permit(known.token().id());
                         default -> attributes.permit();
                     };

@@ -112,7 +112,7 @@ public final class RootToken implements AutoCloseable {
             return false;
         }
         try {
-            var _ = tokens.list(context);
+            tokens.list(context);
             return machine.access().hasAdmin();
         } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
             return false; // there is no leader yet
@@ -131,7 +131,7 @@ public final class RootToken implements AutoCloseable {
                 new AccessCommand.CreateToken(
                         "root", TokenHash.of(secret), List.of(AccessRole.ADMIN.name()), 0, true);
         try {
-            var _ = tokens.create(command, context);
+            tokens.create(command, context);
         } catch (ConcordException.ConditionFailed e) {
             return; // another member was first
         } catch (ConcordException.Unavailable

@@ -201,7 +201,7 @@ public final class AccessTable {
 
     private AccessTable withTokens(SortedMap<String, Known> others) {
         SortedMap<String, Known> again = new TreeMap<>(others);
-        again.replaceAll((_, it) -> new Known(it.token, it.hash, grants(it.token)));
+        again.replaceAll((ignored, it) -> new Known(it.token, it.hash, grants(it.token)));
         return new AccessTable(again, roles);
     }
 

@@ -77,7 +77,7 @@ public final class BackupSurvey implements SnapshotSection {
                             + " bytes. Nothing was changed: raise limits.value-max-bytes, and give"
                             + " the members enough heap for it");
         }
-        var _ = value.array(); // a deflated value inflates
+        value.array(); // a deflated value inflates
     }
 
     @Override

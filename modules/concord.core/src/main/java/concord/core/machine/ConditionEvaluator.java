@@ -40,11 +40,13 @@ final class ConditionEvaluator {
 
     private static long cost(Condition condition, int valueBytes) {
         return switch (condition) {
-            case Condition.Always _, Condition.Exists _, Condition.Numbered _ -> Work.KEY_UNITS;
-            case Condition.Valued(_, Value operand) ->
+            case Condition.Always always -> Work.KEY_UNITS;
+            case Condition.Exists exists -> Work.KEY_UNITS;
+            case Condition.Numbered numbered -> Work.KEY_UNITS;
+            case Condition.Valued(var comparison, Value operand) ->
                     (long) Work.KEY_UNITS + valueBytes + operand.length();
-            case Condition.Bytewise _ -> Work.KEY_UNITS + valueBytes / 2L; // to inflate it
-            case Condition.UpTo(_, Condition each) -> cost(each, valueBytes);
+            case Condition.Bytewise bytewise -> Work.KEY_UNITS + valueBytes / 2L; // to inflate it
+            case Condition.UpTo(var end, Condition each) -> cost(each, valueBytes);
             case Condition.Where(Predicate predicate) -> {
                 PredicateSize size = PredicateSize.of(predicate);
                 yield size.bytes() + size.cost(valueBytes);
@@ -54,7 +56,7 @@ final class ConditionEvaluator {
 
     private static boolean holds(Condition condition, @Nullable Version alive) {
         return switch (condition) {
-            case Condition.Always _ -> true;
+            case Condition.Always always -> true;
             case Condition.Exists(boolean present) -> present == (alive != null);
             case Condition.Numbered(var number, var comparison, long operand) ->
                     comparison.holds(
@@ -69,7 +71,7 @@ final class ConditionEvaluator {
                             && comparison.holds(
                                     Arrays.compareUnsigned(
                                             alive.value.array(), StoredValue.of(operand).array()));
-            case Condition.UpTo(_, Condition each) -> holds(each, alive);
+            case Condition.UpTo(var end, Condition each) -> holds(each, alive);
             case Condition.Where(Predicate predicate) ->
                     alive != null
                             && alive.value != null

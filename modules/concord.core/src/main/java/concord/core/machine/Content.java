@@ -187,7 +187,7 @@ final class Content implements SnapshotSection {
         if (in.readLong() != revision) {
             throw new ConcordException.Damaged("the backup image contains history");
         }
-        var _ = in.readLong();
+        in.readLong();
         readEntries(revision, in, entries);
     }
 

@@ -76,7 +76,7 @@ final class Expiry {
 
     void endLeaseIfOver(@Nullable Chain chain) {
         if (chain != null && chain.head().lease() != 0) {
-            var _ = lease(chain.head().lease());
+            lease(chain.head().lease());
         }
     }
 

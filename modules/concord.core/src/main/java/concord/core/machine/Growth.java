@@ -23,19 +23,18 @@ final class Growth {
             case Command.Write(var mutation) -> of(mutation, state);
             case Command.Transact(Txn txn) -> of(txn, state);
             case Command.CreateIndex(Index index) -> of(index, state);
-            case Command.Permitted(_, Command permitted) -> of(permitted, state);
-            case Command.Tick _,
-                    Command.DeleteWhere _,
-                    Command.DropIndex _,
-                    Command.Grant _,
-                    Command.GrantChosen _,
-                    Command.SetAttribute _,
-                    Command.KeepAlive _,
-                    Command.Revoke _,
-                    Command.ContinueAbove _,
-                    AccessCommand _ ->
-                    0;
-            case RestoreCommand _ -> 0; // charged as a whole, by its BackupSurvey
+            case Command.Permitted(var permit, Command permitted) -> of(permitted, state);
+            case Command.Tick tick -> 0;
+            case Command.DeleteWhere deleteWhere -> 0;
+            case Command.DropIndex dropIndex -> 0;
+            case Command.Grant grant -> 0;
+            case Command.GrantChosen grantChosen -> 0;
+            case Command.SetAttribute setAttribute -> 0;
+            case Command.KeepAlive keepAlive -> 0;
+            case Command.Revoke revoke -> 0;
+            case Command.ContinueAbove above -> 0;
+            case AccessCommand accessCommand -> 0;
+            case RestoreCommand restoreCommand -> 0; // charged as a whole, by its BackupSurvey
         };
     }
 

@@ -121,7 +121,7 @@ final class Interpreter {
 
     private boolean holds(Permit permit) {
         return switch (permit) {
-            case Permit.Anonymous _ -> !state.attributes.table().requiresLogin();
+            case Permit.Anonymous anonymous -> !state.attributes.table().requiresLogin();
             case Permit.OfToken token -> token.equals(state.access.table().permit(token.id()));
             case Permit.OfAttributes users -> users.equals(state.attributes.table().permit());
         };

@@ -47,7 +47,7 @@ final class Lookahead<T> implements Iterator<T> {
 
     /// The next element, without consuming it.
     T peek() {
-        var _ = hasNext();
+        var unused = hasNext();
         T found = next;
         if (found == null) {
             throw new NoSuchElementException();

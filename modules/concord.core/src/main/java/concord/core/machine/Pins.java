@@ -23,7 +23,7 @@ final class Pins {
     }
 
     synchronized void release(long revision) {
-        counts.computeIfPresent(revision, (_, count) -> count == 1 ? null : count - 1);
+        counts.computeIfPresent(revision, (ignored, count) -> count == 1 ? null : count - 1);
     }
 
     /// Whether a revision before this one is pinned.

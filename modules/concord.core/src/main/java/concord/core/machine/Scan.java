@@ -177,7 +177,7 @@ final class Scan {
     ///
     /// @param shown the revision to report
     Page page(long shown) {
-        return page(shown, _ -> true);
+        return page(shown, entry -> true);
     }
 
     /// Reads one page, possibly stopping early.

@@ -297,7 +297,7 @@ public final class StoreMachine implements Machine {
 
     @Override
     public int apply(Position at, int format, ByteBuffer commands) {
-        return replay(at, format, commands, _ -> {});
+        return replay(at, format, commands, reply -> {});
     }
 
     /// Applies an entry from its bytes and tells the replies.

@@ -128,7 +128,8 @@ final class TxnInterpreter {
                 state.work.spend(Work.KEY_UNITS * page.count());
                 yield page;
             }
-            case Txn _ -> throw new IllegalArgumentException("a transaction is not a single step");
+            case Txn txn ->
+                    throw new IllegalArgumentException("a transaction is not a single step");
         };
     }
 

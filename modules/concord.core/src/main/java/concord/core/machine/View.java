@@ -75,11 +75,11 @@ public final class View implements AutoCloseable {
     private CountedPage counted(Range range) {
         long asked = range.revision().orElse(revision);
         if (asked == revision) {
-            return scan(range).counted(revision, _ -> true);
+            return scan(range).counted(revision, entry -> true);
         }
         state.history.requireReadable(asked, revision);
         try (View past = new View(state, asked, state.history.timeOf(asked))) {
-            return past.scan(range).counted(revision, _ -> true);
+            return past.scan(range).counted(revision, entry -> true);
         }
     }
 

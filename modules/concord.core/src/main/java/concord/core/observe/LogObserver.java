@@ -34,9 +34,11 @@ public final class LogObserver implements Observer {
                             node,
                             leader.isEmpty() ? "no leader" : "leader " + leader,
                             term);
-            case Event.Committed _, Event.Applied _, Event.BarrierPassed _, Event.Traced _ -> {
-                // too frequent to log; metrics cover them
-            }
+            // These four are too frequent to log; metrics cover them.
+            case Event.Committed committed -> {}
+            case Event.Applied applied -> {}
+            case Event.BarrierPassed passed -> {}
+            case Event.Traced traced -> {}
             case Event.TailRepaired(var segment, var offset, var bytes, var copy) ->
                     log.log(
                             WARNING,
@@ -93,12 +95,12 @@ public final class LogObserver implements Observer {
                                     + " accepted.",
                             directory,
                             usable);
-            case Event.LoginRefused(_, var remote, boolean slowed) -> {
+            case Event.LoginRefused(var node, var remote, boolean slowed) -> {
                 if (!slowed) { // whoever tries on and on does not fill the log
                     log.log(WARNING, "Rejected a call from {0}: it had no valid token.", remote);
                 }
             }
-            case Event.RootTokenMade(_, var file) ->
+            case Event.RootTokenMade(var node, var file) ->
                     log.log(
                             INFO,
                             "The cluster has its root token, {0}.",
@@ -111,7 +113,7 @@ public final class LogObserver implements Observer {
                             var keys,
                             var bytes,
                             var took,
-                            _) ->
+                            var kept) ->
                     log.log(
                             INFO,
                             "Backup {0} of revision {1,number,#}: {2,number,#} keys, {3,number,#}"
@@ -159,7 +161,7 @@ public final class LogObserver implements Observer {
                             "The CONCORD_ROOT_TOKEN of member {0} is not a token of this cluster,"
                                     + " which had an admin before: it is ignored.",
                             node);
-            case Event.RootTokenFailed(_, var cause) ->
+            case Event.RootTokenFailed(var node, var cause) ->
                     log.log(
                             ERROR,
                             "The root token could not be created, so no client can authenticate"

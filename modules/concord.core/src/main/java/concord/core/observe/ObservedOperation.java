@@ -95,9 +95,9 @@ final class ObservedOperation {
             case Deleted deleted when deleted.outcome() == Outcome.NOT_FOUND ->
                     end(Optional.empty(), deleted.revision());
             case Mutation.Effect effect -> end(failure(effect.outcome()), effect.revision());
-            case DeletedRange(long count, long revision, _) ->
+            case DeletedRange(long count, long revision, var previous) ->
                     end(Optional.empty(), revision, Optional.empty(), OptionalLong.of(count));
-            case TxnResult _ when kind.nature() == OperationKind.Nature.READ ->
+            case TxnResult txnResult when kind.nature() == OperationKind.Nature.READ ->
                     end(Optional.empty(), 0);
             case TxnResult result when kind != OperationKind.KV_TXN ->
                     answered(result.results().getFirst());
@@ -126,7 +126,9 @@ final class ObservedOperation {
                         case Mutation.Effect effect -> effect.revision();
                         case DeletedRange deleted -> deleted.revision();
                         case TxnResult nested -> nested.revision();
-                        case Got _, Page _, CountedPage _ -> 0;
+                        case Got got -> 0;
+                        case Page page -> 0;
+                        case CountedPage countedPage -> 0;
                         case null -> 0; // another kind of list
                     };
             newest = Math.max(newest, revision);

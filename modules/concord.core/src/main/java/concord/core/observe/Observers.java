@@ -86,7 +86,7 @@ public final class Observers implements Observer {
 
     /// Calls a listener with the reason when the member has stopped by itself.
     public void onFailure(Consumer<String> listener) {
-        var _ = failure.thenAcceptAsync(listener, Thread.ofPlatform().daemon()::start);
+        var unused = failure.thenAcceptAsync(listener, Thread.ofPlatform().daemon()::start);
     }
 
     @Override

@@ -132,8 +132,8 @@ public record ObservingHandler(
             throw e;
         }
         if (level != null) {
-            var _ =
-                    answer.whenComplete((_, thrown) -> {
+            var unused =
+                    answer.whenComplete((ignored, thrown) -> {
                         if (thrown == null) {
                             operations.passed(wanting, kind, level, Optional.empty());
                         } else {

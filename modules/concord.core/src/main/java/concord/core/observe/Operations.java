@@ -126,7 +126,7 @@ public final class Operations {
             throw e;
         }
         CompletableFuture<T> told = new CompletableFuture<>();
-        var _ =
+        var unused =
                 answer.whenComplete((value, thrown) -> {
                     if (thrown == null) {
                         seen.answered(value);
@@ -178,7 +178,7 @@ public final class Operations {
     /// Reports an operation that was refused before it started. Vetoes are ignored.
     void refused(OperationCall call, ConcordException why) {
         ObservedOperation seen = new ObservedOperation(call);
-        var _ = begin(wanting(call.kind(), null, call.arrival()), call, seen);
+        begin(wanting(call.kind(), null, call.arrival()), call, seen);
         seen.failed(why.code());
     }
 

@@ -36,7 +36,7 @@ public final class IndexedFields {
         private final List<Integer> ends = new ArrayList<>();
 
         private Node next(String token) {
-            Node next = fields.computeIfAbsent(token, _ -> new Node());
+            Node next = fields.computeIfAbsent(token, absent -> new Node());
             int index = Pointer.index(token);
             if (index >= 0) {
                 elements.put(index, next);

@@ -62,7 +62,7 @@ public final class KeyPattern {
     public static void check(String expression) {
         long size = size(expression);
         if (size <= SIZE_MAX) {
-            var _ = new KeyPattern(expression, size);
+            var unused = new KeyPattern(expression, size);
         }
     }
 
@@ -78,7 +78,7 @@ public final class KeyPattern {
                             + CHARS_MAX
                             + " are allowed");
         }
-        var _ = Utf8.of("pattern", expression);
+        Utf8.of("pattern", expression);
         return PatternSize.of(expression);
     }
 

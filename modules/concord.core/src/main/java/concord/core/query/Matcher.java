@@ -37,7 +37,7 @@ public interface Matcher {
                 values.forEach(value -> rights.add(encoded(value)));
                 yield field(pointer, rights::contains);
             }
-            case Predicate.Exists(String pointer) -> field(pointer, _ -> true);
+            case Predicate.Exists(String pointer) -> field(pointer, any -> true);
             case Predicate.StartsWith(String pointer, String text) -> {
                 byte[] beginning = Canonical.beginning(text);
                 yield field(

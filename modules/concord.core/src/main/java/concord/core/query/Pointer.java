@@ -31,7 +31,7 @@ public final class Pointer {
         if (!text.isEmpty() && text.charAt(0) != '/') {
             throw refused(text, "it has to begin with '/', as in /address/city");
         }
-        var _ = Utf8.of("field", text);
+        Utf8.of("field", text);
         List<String> tokens = new ArrayList<>();
         if (!text.isEmpty()) {
             for (String token : text.substring(1).split("/", -1)) {
@@ -43,7 +43,7 @@ public final class Pointer {
 
     /// Rejects a malformed pointer.
     public static void check(String text) {
-        var _ = of(text);
+        of(text);
     }
 
     private static String unescaped(String token, String text) {

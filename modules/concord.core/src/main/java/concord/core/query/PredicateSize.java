@@ -35,7 +35,8 @@ public record PredicateSize(long tests, long bytes) {
 
     public static PredicateSize of(Predicate predicate) {
         return switch (predicate) {
-            case Predicate.Compare(var pointer, _, var operand) -> test(pointer, operand.length());
+            case Predicate.Compare(var pointer, var comparison, var operand) ->
+                    test(pointer, operand.length());
             case Predicate.In(var pointer, var values) ->
                     test(pointer, values.stream().mapToLong(Value::length).sum() + values.size());
             case Predicate.Exists(var pointer) -> test(pointer, 0);

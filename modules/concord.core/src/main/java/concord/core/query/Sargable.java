@@ -88,9 +88,11 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
                 byte[] beginning = Canonical.beginning(text);
                 found.add(range(predicate, pointer, beginning, after(beginning)));
             }
-            case Predicate.Exists _, Predicate.Contains _, Predicate.Or _, Predicate.Not _ -> {
-                // an index does not help
-            }
+            // An index does not help with the rest.
+            case Predicate.Exists exists -> {}
+            case Predicate.Contains contains -> {}
+            case Predicate.Or or -> {}
+            case Predicate.Not not -> {}
         }
     }
 

@@ -77,7 +77,7 @@ public final class Candidacy implements AutoCloseable {
             }
         } finally {
             current = null;
-            var _ = Thread.interrupted(); // lets the callback use the store
+            Thread.interrupted(); // lets the callback use the store
             onLost.run();
         }
     }

@@ -47,7 +47,7 @@ public final class KeptLease implements AutoCloseable {
     /// The [System#nanoTime] until which the lease cannot expire.
     private volatile long keptUntil;
 
-    private volatile Predicate<Store> required = _ -> true;
+    private volatile Predicate<Store> required = store -> true;
     private volatile Future<?> renewal;
 
     /// Separate from the renewal, whose call may return late.
@@ -108,7 +108,7 @@ public final class KeptLease implements AutoCloseable {
 
     /// Registers an action, which must not block, for when the lease is lost or closed.
     void onEnd(Runnable action) {
-        var _ = end.thenRun(action);
+        var unused = end.thenRun(action);
     }
 
     /// Makes each renewal check a condition, and lose the lease if it is false.
@@ -178,7 +178,7 @@ public final class KeptLease implements AutoCloseable {
 
     /// Retries with exponential backoff until the lease is revoked or has expired.
     private void releaseAfter(long pauseNanos) {
-        var _ =
+        var unused =
                 Background.after(
                         pauseNanos,
                         () -> {

@@ -44,7 +44,7 @@ final class KeyWatch {
         var watch = new KeyWatch(store, key, lease);
         lease.require(watch::exists);
         lease.onEnd(watch::stop);
-        var _ = Background.after(FIRST_NANOS, watch::run);
+        var unused = Background.after(FIRST_NANOS, watch::run);
     }
 
     private boolean exists(Store view) {
@@ -66,7 +66,7 @@ final class KeyWatch {
             }
         }
         if (lease.isHeld()) {
-            var _ = Background.after(pause, this::run);
+            var unused = Background.after(pause, this::run);
         }
     }
 

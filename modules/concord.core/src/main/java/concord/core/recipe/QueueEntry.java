@@ -58,7 +58,7 @@ final class QueueEntry implements AutoCloseable {
     /// @return the entry, or empty on timeout
     static Optional<QueueEntry> acquire(
             Store store, String prefix, Value value, Duration ttl, int permits, Duration patience) {
-        return acquire(store, prefix, value, ttl, new Queue("", _ -> true, permits), patience);
+        return acquire(store, prefix, value, ttl, new Queue("", any -> true, permits), patience);
     }
 
     /// Joins a queue in which only some predecessors block this entry.

@@ -41,7 +41,7 @@ public final class ReadWriteLock {
     ///
     /// @return the held lock, or empty on timeout
     public Optional<Lock.Held> write(Duration patience) {
-        return acquire(new QueueEntry.Queue(WRITES, _ -> true, 1), patience);
+        return acquire(new QueueEntry.Queue(WRITES, any -> true, 1), patience);
     }
 
     private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration patience) {

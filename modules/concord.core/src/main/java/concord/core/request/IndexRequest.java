@@ -32,7 +32,7 @@ public sealed interface IndexRequest<R> extends Request<R> {
 
         /// Checks the name, which a remote client would send with a `?` for a broken character.
         public Drop {
-            var _ = Utf8.of("name of the index", name);
+            Utf8.of("name of the index", name);
         }
 
         @Override

@@ -65,8 +65,11 @@ public sealed interface KeyRequest<R> extends Request<R> {
         public OperationKind kind() {
             return switch (only(txn)) {
                 case Mutation<?> mutation -> OperationKind.of(mutation);
-                case DeleteRange _ -> OperationKind.KV_DELETE_RANGE;
-                case Get _, Range _, CountedRange _, Txn _ -> OperationKind.KV_TXN;
+                case DeleteRange deleteRange -> OperationKind.KV_DELETE_RANGE;
+                case Get get -> OperationKind.KV_TXN;
+                case Range range -> OperationKind.KV_TXN;
+                case CountedRange countedRange -> OperationKind.KV_TXN;
+                case Txn txn -> OperationKind.KV_TXN;
             };
         }
 

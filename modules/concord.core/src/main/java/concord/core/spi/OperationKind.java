@@ -141,9 +141,10 @@ public enum OperationKind {
     /// The kind of a write of one key.
     public static OperationKind of(Mutation<?> mutation) {
         return switch (mutation) {
-            case Put _, Amend _ -> KV_PUT;
-            case Delete _ -> KV_DELETE;
-            case Touch _ -> KV_TOUCH;
+            case Put put -> KV_PUT;
+            case Amend amend -> KV_PUT;
+            case Delete delete -> KV_DELETE;
+            case Touch touch -> KV_TOUCH;
         };
     }
 

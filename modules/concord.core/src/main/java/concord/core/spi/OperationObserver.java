@@ -56,7 +56,7 @@ public interface OperationObserver {
     interface Observation {
 
         /// An observation that does nothing.
-        Observation NONE = _ -> {};
+        Observation NONE = operationEnd -> {};
 
         /// Returns the trace context for the operation. It is [TraceContext#current] during
         /// execution and is passed to every observer at the end.

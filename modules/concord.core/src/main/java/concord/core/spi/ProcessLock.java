@@ -110,7 +110,7 @@ public final class ProcessLock implements Closeable {
         ProcessHandle.Info info = process.info();
         return info.command()
                 .or(info::commandLine)
-                .flatMap(_ -> info.startInstant())
+                .flatMap(ignored -> info.startInstant())
                 .map(start -> process.pid() + " " + start + " " + identity);
     }
 
@@ -171,7 +171,7 @@ public final class ProcessLock implements Closeable {
     }
 
     private synchronized void release() {
-        try (FileChannel _ = file) {
+        try (FileChannel ignored = file) {
             file = null;
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot close " + path, e);

@@ -10,7 +10,7 @@ import java.net.SocketAddress;
 public interface RequestObserver {
 
     /// An observer that does nothing.
-    RequestObserver NONE = _ -> Observation.NONE;
+    RequestObserver NONE = request -> Observation.NONE;
 
     /// Called when a request starts, on the thread that handles it. Must not block.
     Observation begin(Request request);
@@ -35,7 +35,7 @@ public interface RequestObserver {
     interface Observation {
 
         /// An observation that does nothing.
-        Observation NONE = _ -> {};
+        Observation NONE = ignored -> {};
 
         /// Returns the trace context for the request's operations, if it differs from the one in
         /// the headers.

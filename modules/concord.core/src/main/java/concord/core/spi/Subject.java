@@ -74,7 +74,7 @@ public record Subject(Optional<Key> key, int keys, Optional<String> name) {
             case Get get -> Optional.of(get.key());
             case Range range -> range.from();
             case CountedRange(Range range) -> range.from();
-            case DeleteRange(Range range, _) -> range.from();
+            case DeleteRange(Range range, var returnsPrevious) -> range.from();
             case Txn nested -> of(nested).key();
         };
     }

@@ -35,7 +35,7 @@ public interface Surroundings {
     interface Wire {
 
         /// Delivers every message immediately.
-        Wire OPEN = (_, _, delivery) -> delivery.run();
+        Wire OPEN = (from, to, delivery) -> delivery.run();
 
         /// Accepts a message for delivery. Messages in one direction arrive in the order accepted.
         /// A message is lost if `delivery` is never run.

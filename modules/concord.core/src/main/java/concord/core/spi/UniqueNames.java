@@ -57,7 +57,7 @@ public final class UniqueNames {
         @Override
         public JsonParser skipChildren() throws IOException {
             for (int open = currentToken().isStructStart() ? 1 : 0; open > 0; ) {
-                var _ = nextToken(); // throws at the end of the text
+                nextToken(); // throws at the end of the text
                 open += currentToken().isStructStart() ? 1 : currentToken().isStructEnd() ? -1 : 0;
             }
             return this;

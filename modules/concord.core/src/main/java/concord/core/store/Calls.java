@@ -41,7 +41,12 @@ public record Calls(
 
     /// Calls through an engine, with the limits of the settings.
     public Calls(Engine engine, StoreMachine machine, Settings settings) {
-        this(engine, Limits.of(settings, engine), new SharedTimer(), machine::growth, _ -> {});
+        this(
+                engine,
+                Limits.of(settings, engine),
+                new SharedTimer(),
+                machine::growth,
+                ignored -> {});
     }
 
     /// The same, with a listener for writes that are refused as overloaded.

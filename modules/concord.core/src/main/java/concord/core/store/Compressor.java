@@ -58,7 +58,8 @@ public final class Compressor {
                             amend.value().map(it -> compressed(it, Compression.AUTO)),
                             amend.lifetime(),
                             amend.returnsPrevious());
-            case Delete _, Touch _ -> mutation;
+            case Delete delete -> mutation;
+            case Touch touch -> mutation;
         };
     }
 
@@ -100,10 +101,13 @@ public final class Compressor {
     ///   bytes as they are, and must be the same through every member
     private Operation compressed(Operation operation, boolean once) {
         return switch (operation) {
-            case Amend _ when once -> operation;
+            case Amend amend when once -> operation;
             case Mutation<?> mutation -> compressed(mutation);
             case Txn nested -> compressed(nested, once);
-            case DeleteRange _, Get _, Range _, CountedRange _ -> operation;
+            case DeleteRange deleteRange -> operation;
+            case Get get -> operation;
+            case Range range -> operation;
+            case CountedRange countedRange -> operation;
         };
     }
 }

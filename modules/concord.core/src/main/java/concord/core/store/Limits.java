@@ -146,10 +146,12 @@ public record Limits(long own, LongSupplier common, int batchMax) {
     /// @return the size of its predicate
     private long checked(Condition condition) {
         switch (condition) {
-            case Condition.Always _, Condition.Exists _, Condition.Numbered _ -> {}
-            case Condition.Valued(_, Value operand) -> checkValue(operand.length());
-            case Condition.Bytewise(_, Value operand) -> checkValue(operand.length());
-            case Condition.UpTo(_, Condition each) -> {
+            case Condition.Always always -> {}
+            case Condition.Exists exists -> {}
+            case Condition.Numbered numbered -> {}
+            case Condition.Valued(var comparison, Value operand) -> checkValue(operand.length());
+            case Condition.Bytewise(var comparison, Value operand) -> checkValue(operand.length());
+            case Condition.UpTo(var end, Condition each) -> {
                 return checked(each);
             }
             case Condition.Where(var predicate) -> {

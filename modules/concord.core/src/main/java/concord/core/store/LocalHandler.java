@@ -112,7 +112,7 @@ public final class LocalHandler implements Handler {
     private Object answer(ProtocolRequest<?> request, Context context) {
         return switch (request) {
             case ProtocolRequest.Inspect(var txn) -> keys.inspect(txn, context);
-            case ProtocolRequest.GetRevision _ -> upToDate(context).counts().revision();
+            case ProtocolRequest.GetRevision getRevision -> upToDate(context).counts().revision();
             case ProtocolRequest.GetAttribute(String name) ->
                     upToDate(context).attributes().get(name);
             case ProtocolRequest.SetAttribute set ->
@@ -130,7 +130,7 @@ public final class LocalHandler implements Handler {
             case LeaseRequest.Revoke(long id) -> change(new Command.Revoke(id), context);
             case LeaseRequest.Get(long id) -> upToDate(context).lease(id);
             case LeaseRequest.Keys(long id) -> upToDate(context).keysOf(id);
-            case LeaseRequest.ListAll _ -> upToDate(context).leases();
+            case LeaseRequest.ListAll listAll -> upToDate(context).leases();
         };
     }
 
@@ -146,7 +146,7 @@ public final class LocalHandler implements Handler {
                     upToDate(context).indexes().stream()
                             .filter(index -> index.name().equals(name))
                             .findFirst();
-            case IndexRequest.ListAll _ -> upToDate(context).indexes();
+            case IndexRequest.ListAll listAll -> upToDate(context).indexes();
             case IndexRequest.LookUp(var name, var from, var to, var revision) ->
                     keys.stream(revision, context, view -> view.cursor(name, from, to));
         };
@@ -168,13 +168,13 @@ public final class LocalHandler implements Handler {
         return switch (request) {
             case AccessRequest.CreateToken create -> tokens.create(create, context);
             case AccessRequest.GetToken(String id) -> tokens.get(id, context);
-            case AccessRequest.ListTokens _ -> tokens.list(context);
+            case AccessRequest.ListTokens listTokens -> tokens.list(context);
             case AccessRequest.RevokeToken(String id) -> tokens.revoke(id, context);
             case AccessRequest.PutRole(AccessRole role) ->
                     change(new AccessCommand.PutRole(role), context);
             case AccessRequest.GetRole(String name) ->
                     Optional.ofNullable(upToDate(context).access().role(name));
-            case AccessRequest.ListRoles _ -> upToDate(context).access().allRoles();
+            case AccessRequest.ListRoles listRoles -> upToDate(context).access().allRoles();
             case AccessRequest.DropRole(String name) -> dropRole(name, context);
         };
     }
@@ -190,32 +190,32 @@ public final class LocalHandler implements Handler {
     private Object answer(MemberRequest<?> request) {
         Cluster cluster = calls.engine().cluster();
         return switch (request) {
-            case MemberRequest.GetStatus _ -> status.get();
-            case MemberRequest.GetTime _ -> now();
-            case MemberRequest.GetIdentity _ -> cluster.identity();
-            case MemberRequest.ListMembers _ -> cluster.members();
+            case MemberRequest.GetStatus getStatus -> status.get();
+            case MemberRequest.GetTime getTime -> now();
+            case MemberRequest.GetIdentity getIdentity -> cluster.identity();
+            case MemberRequest.ListMembers listMembers -> cluster.members();
             case MemberRequest.Add(String id, String address) ->
                     done(() -> cluster.add(id, address));
             case MemberRequest.Remove(String id) -> done(() -> cluster.remove(id));
             case MemberRequest.Replace(String id, String newId, String address) ->
                     done(() -> cluster.replace(id, newId, address));
             case MemberRequest.Transfer(String id) -> done(() -> cluster.transfer(id));
-            case MemberRequest.CompareStates _ -> cluster.compareStates();
+            case MemberRequest.CompareStates states -> cluster.compareStates();
         };
     }
 
     private Object answer(BackupRequest<?> request, Context context) {
         return switch (request) {
-            case BackupRequest.Create _ -> backups.create();
-            case BackupRequest.Download _ -> backups.download();
-            case BackupRequest.ListAll _ -> backups.list();
+            case BackupRequest.Create create -> backups.create();
+            case BackupRequest.Download download -> backups.download();
+            case BackupRequest.ListAll listAll -> backups.list();
             case BackupRequest.Verify(String name) -> backups.verify(name);
             case BackupRequest.VerifyFile(var file) -> backups.verify(file);
             case BackupRequest.Restore(String name) -> backups.restore(name);
             case BackupRequest.RestoreFile(var file) -> backups.restore(file);
             case BackupRequest.ContinueAbove(long revision) ->
                     change(new Command.ContinueAbove(revision), context);
-            case BackupRequest.CleanUp _ -> backups.cleanup();
+            case BackupRequest.CleanUp cleanUp -> backups.cleanup();
             case BackupRequest.CleanUpBut(int count, Duration age) -> backups.cleanup(count, age);
         };
     }
@@ -228,11 +228,11 @@ public final class LocalHandler implements Handler {
                                         + " module concord.audit linked"));
         return switch (request) {
             case AuditRequest.Find(var query) -> audit.query(query);
-            case AuditRequest.Export _ -> audit.export();
+            case AuditRequest.Export export -> audit.export();
             case AuditRequest.Verify(var known) -> audit.verify(known);
-            case AuditRequest.GetStatistics _ -> audit.statistics();
-            case AuditRequest.Rotate _ -> done(audit::rotate);
-            case AuditRequest.GetCounts _ -> audit.counts();
+            case AuditRequest.GetStatistics statistics -> audit.statistics();
+            case AuditRequest.Rotate rotate -> done(audit::rotate);
+            case AuditRequest.GetCounts getCounts -> audit.counts();
         };
     }
 

@@ -117,7 +117,8 @@ final class LocalKeys {
                             context,
                             waitsForRoom ? context.timeout().toNanos() : 0);
             case KeyRequest.Read(Key key) ->
-                    calls.barrier(context).thenApply(_ -> Optional.ofNullable(machine.get(key)));
+                    calls.barrier(context)
+                            .thenApply(ignored -> Optional.ofNullable(machine.get(key)));
         };
     }
 

@@ -16,7 +16,8 @@ final class Deflated {
 
     /// Compresses the bytes, or returns the same array if that saves nothing.
     static byte[] deflate(byte[] bytes, int level) {
-        try (Deflater deflater = new Deflater(level, true)) {
+        Deflater deflater = new Deflater(level, true);
+        try {
             deflater.setInput(bytes);
             deflater.finish();
             byte[] target = new byte[bytes.length];
@@ -24,6 +25,8 @@ final class Deflated {
             return deflater.finished() && length < bytes.length
                     ? Arrays.copyOf(target, length)
                     : bytes;
+        } finally {
+            deflater.end();
         }
     }
 
@@ -40,7 +43,8 @@ final class Deflated {
     /// @throws ConcordException.Damaged if it is corrupt or has a different length
     static byte[] inflate(byte[] deflated, int length) {
         byte[] bytes = new byte[length];
-        try (Inflater inflater = new Inflater(true)) {
+        Inflater inflater = new Inflater(true);
+        try {
             inflater.setInput(deflated);
             int inflated = inflater.inflate(bytes);
             if (inflated != length || inflater.inflate(new byte[1]) != 0 || !inflater.finished()) {
@@ -50,6 +54,8 @@ final class Deflated {
             return bytes;
         } catch (DataFormatException e) {
             throw new ConcordException.Damaged("a deflated value is damaged: " + e.getMessage());
+        } finally {
+            inflater.end();
         }
     }
 }

@@ -114,9 +114,11 @@ public final class WatchDispatcher implements AutoCloseable {
             return others;
         }
         Map<Key, Set<Subscription>> map =
-                isKey(range) ? byKey : byPrefix.computeIfAbsent(key.length(), _ -> new HashMap<>());
+                isKey(range)
+                        ? byKey
+                        : byPrefix.computeIfAbsent(key.length(), absent -> new HashMap<>());
         return make
-                ? map.computeIfAbsent(key, _ -> new LinkedHashSet<>())
+                ? map.computeIfAbsent(key, absent -> new LinkedHashSet<>())
                 : map.getOrDefault(key, new LinkedHashSet<>());
     }
 

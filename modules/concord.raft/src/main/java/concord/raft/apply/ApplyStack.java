@@ -58,10 +58,9 @@ final class ApplyStack {
     }
 
     void run(Runnable task) {
-        var _ =
-                call(() -> {
-                    task.run();
-                    return task;
-                });
+        call(() -> {
+            task.run();
+            return task;
+        });
     }
 }

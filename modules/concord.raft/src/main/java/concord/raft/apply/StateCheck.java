@@ -89,7 +89,7 @@ public final class StateCheck implements AutoCloseable {
 
     /// The hash at an index; completes after this member reaches it.
     public CompletableFuture<String> of(long index) {
-        return hashes.computeIfAbsent(index, _ -> new CompletableFuture<>());
+        return hashes.computeIfAbsent(index, absent -> new CompletableFuture<>());
     }
 
     private static String hash(Image image) throws IOException {

@@ -101,7 +101,7 @@ public final class Router implements AutoCloseable {
 
     private void schedule(Runnable task, long millis) {
         try {
-            var _ =
+            var unused =
                     thread.schedule(
                             () -> {
                                 try {

@@ -84,8 +84,8 @@ public final class TraceSteps {
         if (!barrier.isDone()) {
             long start = System.nanoTime();
             TraceContext trace = TraceContext.current();
-            var _ =
-                    barrier.whenComplete((_, failure) -> {
+            var unused =
+                    barrier.whenComplete((ignored, failure) -> {
                         long end = System.nanoTime();
                         boolean passed = failure == null;
                         observer.on(new Event.BarrierPassed(level, end - start, passed));

@@ -45,7 +45,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     /// Fails if the selected discovery needs a module that is missing.
     public static void requireDiscoveryModule(Settings settings) {
         if (settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.MULTICAST) {
-            var _ = MulticastProvider.load();
+            MulticastProvider.load();
         }
     }
 

@@ -196,14 +196,13 @@ public final class OfflineGroup implements AutoCloseable {
     }
 
     private void read(LogSegmentPath segment, Consumer<LogEntryProto> entries) throws IOException {
-        var _ =
-                LogSegment.readSegmentFile(
-                        segment.getPath().toFile(),
-                        segment.getStartEnd(),
-                        entryMaxBytes,
-                        CorruptionPolicy.EXCEPTION,
-                        null,
-                        entries);
+        LogSegment.readSegmentFile(
+                segment.getPath().toFile(),
+                segment.getStartEnd(),
+                entryMaxBytes,
+                CorruptionPolicy.EXCEPTION,
+                null,
+                entries);
     }
 
     private static final class Order {

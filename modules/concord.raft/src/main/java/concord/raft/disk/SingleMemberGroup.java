@@ -35,13 +35,12 @@ public final class SingleMemberGroup {
                                     at.getTerm(), RaftStorageMetadata.getDefault().getVotedFor()));
             StoredMembership.write(storage, List.of(member), at);
             Path snapshots = directory.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME);
-            var _ =
-                    SnapshotFiles.write(
-                            image,
-                            snapshots.resolve(
-                                    SimpleStateMachineStorage.getSnapshotFileName(
-                                            at.getTerm(), at.getIndex())),
-                            UnaryOperator.identity());
+            SnapshotFiles.write(
+                    image,
+                    snapshots.resolve(
+                            SimpleStateMachineStorage.getSnapshotFileName(
+                                    at.getTerm(), at.getIndex())),
+                    UnaryOperator.identity());
         }
         Files.deleteIfExists(directory.resolve(StoredMembership.LOCK));
     }

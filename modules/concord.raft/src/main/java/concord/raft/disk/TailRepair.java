@@ -119,7 +119,7 @@ public final class TailRepair {
                         case Finding.Damaged(long offset) -> {
                             return Optional.of(damaged(segment.path(), offset));
                         }
-                        case Finding.Torn(long offset, _) -> {
+                        case Finding.Torn(long offset, var ignored) -> {
                             return Optional.of(damaged(segment.path(), offset));
                         }
                     }

@@ -431,7 +431,7 @@ public final class Formation {
     private void withdraw(Agreement mine) {
         for (Peer peer : mine.members()) {
             if (!peer.id().equals(self.id())) {
-                var _ =
+                var unused =
                         links.ask(
                                 peer.address(),
                                 PeerCall.FORM,

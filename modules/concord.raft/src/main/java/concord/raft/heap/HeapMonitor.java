@@ -43,7 +43,7 @@ public final class HeapMonitor implements AutoCloseable {
                     .collect(Collectors.toUnmodifiableSet());
 
     private final Consumer<Usage> observer;
-    private final NotificationListener listener = (notification, _) -> hear(notification);
+    private final NotificationListener listener = (notification, ignored) -> hear(notification);
 
     /// @param observer called after each collection, on a JVM thread
     public HeapMonitor(Consumer<Usage> observer) {

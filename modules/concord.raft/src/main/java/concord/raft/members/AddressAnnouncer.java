@@ -246,10 +246,10 @@ public final class AddressAnnouncer {
         Collection<RaftPeer> now = configuration.get().getCurrentPeers();
         List<RaftPeer> next = now.stream().map(this::withCurrentAddress).toList();
         if (!addresses(now).equals(addresses(next))) {
-            var _ =
+            var unused =
                     view.raft()
                             .change(now, next)
-                            .whenComplete((_, failure) -> {
+                            .whenComplete((ignored, failure) -> {
                                 if (failure == null) {
                                     LOG.log(
                                             System.Logger.Level.INFO,

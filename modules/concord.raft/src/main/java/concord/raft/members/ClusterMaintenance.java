@@ -97,7 +97,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         }
         if (leader.isPresent() && now - askedClock > CLOCK_EVERY_NANOS) {
             askedClock = now;
-            var _ = askClock(leader.get());
+            var unused = askClock(leader.get());
         }
         probeMembers(now);
         if (view.isLeading() && checkEveryNanos > 0 && now - checked > checkEveryNanos) {
@@ -140,7 +140,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     ///
     /// @return completes with the first reply, or when all requests have failed
     public CompletableFuture<Void> learnTime() {
-        return askAll().thenCompose(_ -> askAll());
+        return askAll().thenCompose(ignored -> askAll());
     }
 
     private CompletableFuture<Void> askAll() {
@@ -159,7 +159,9 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                                             learned.complete(null);
                                         }))
                         .toArray(CompletableFuture[]::new);
-        var _ = CompletableFuture.allOf(answers).whenComplete((_, _) -> learned.complete(null));
+        var unused =
+                CompletableFuture.allOf(answers)
+                        .whenComplete((result, failure) -> learned.complete(null));
         return learned;
     }
 
@@ -178,7 +180,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         lastProbe = now;
         for (Peer peer : view.others()) {
             if (asked.add(peer.id())) {
-                var _ =
+                var unused =
                         hello(peer, silence)
                                 .whenComplete((isMember, failure) -> {
                                     asked.remove(peer.id());
@@ -198,7 +200,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     public void greet(List<Peer> peers) {
         List<CompletableFuture<Boolean>> replies =
                 peers.stream()
-                        .map(peer -> hello(peer, GREETING_TIMEOUT).exceptionally(_ -> false))
+                        .map(peer -> hello(peer, GREETING_TIMEOUT).exceptionally(failure -> false))
                         .toList();
         replies.forEach(CompletableFuture::join);
     }
@@ -232,7 +234,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     }
 
     private void silent(Peer peer, String why) {
-        silent.merge(peer.id(), new Silence(1, why), (known, _) -> known.longer());
+        silent.merge(peer.id(), new Silence(1, why), (known, silence) -> known.longer());
     }
 
     private void heard(Peer peer) {

@@ -63,7 +63,7 @@ public final class LeadershipTransfer {
 
     /// The best successor: the responsive member with the least lag.
     Optional<String> successor() {
-        return successor(_ -> true);
+        return successor(any -> true);
     }
 
     /// The best successor among some members.

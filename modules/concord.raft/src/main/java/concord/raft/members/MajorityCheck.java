@@ -80,7 +80,7 @@ final class MajorityCheck {
         CompletableFuture<Long> answer =
                 answers.compute(
                         peer.id(),
-                        (_, last) ->
+                        (ignored, last) ->
                                 last == null || last.isCompletedExceptionally()
                                         ? links.term(peer, LIMIT)
                                         : last);

@@ -154,7 +154,7 @@ public final class Membership {
     private void change(Collection<RaftPeer> before, List<RaftPeer> after) {
         assert !after.isEmpty() && after.stream().filter(it -> !before.contains(it)).count() <= 1
                 : "a change adds at most one voter, which has caught up (dissertation, §4.2.1)";
-        var _ = new MajorityCheck(view, links, leadershipTransfer).require(before, after);
+        new MajorityCheck(view, links, leadershipTransfer).require(before, after);
         MembershipReplies.awaitChange(raft.change(before, after), CHANGE_LIMIT);
     }
 
@@ -355,7 +355,7 @@ public final class Membership {
                 .filter(peer -> peer.getId().toString().equals(id))
                 .flatMap(peer -> Peer.of(peer).stream())
                 .forEach(peer -> {
-                    var _ = links.ask(peer.address(), PeerCall.MANAGE, order, CALL_LIMIT);
+                    var unused = links.ask(peer.address(), PeerCall.MANAGE, order, CALL_LIMIT);
                 });
     }
 

@@ -109,7 +109,7 @@ final class MemberResolver extends NameResolverProvider implements AutoCloseable
 
         private void tell(ResolutionResult found) {
             if (listener != null && !ended) {
-                var _ = listener.onResult2(found);
+                listener.onResult2(found);
             }
         }
 

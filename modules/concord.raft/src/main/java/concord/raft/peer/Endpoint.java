@@ -1,6 +1,7 @@
 package concord.raft.peer;
 
 import concord.core.ConcordException;
+import concord.tls.IpLiteral;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -104,15 +105,13 @@ public record Endpoint(String host, int port) {
     }
 
     private static String ipv4(String host) {
-        try {
-            if (host.split("\\.", -1).length == 4) {
-                return InetAddress.ofLiteral(host).getHostAddress();
-            }
-        } catch (IllegalArgumentException e) {
-            // rejected below, with the expected format
-        }
-        throw new ConcordException.InvalidRequest(
-                "host '" + host + "' is not an IPv4 address, which is four numbers up to 255");
+        return IpLiteral.parse(host)
+                .map(InetAddress::getHostAddress)
+                .orElseThrow(() ->
+                        new ConcordException.InvalidRequest(
+                                "host '"
+                                        + host
+                                        + "' is not an IPv4 address, which is four numbers up to 255"));
     }
 
     /// `host:port`, IPv6 in brackets; [#parse(String, String)] reads it.

@@ -1,6 +1,7 @@
 package concord.raft.peer;
 
 import concord.core.ConcordException;
+import concord.tls.IpLiteral;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -23,18 +24,14 @@ final class Ipv6 {
                             + "' names an interface of this machine after '%'; use one that other"
                             + " machines can reach");
         }
-        InetAddress address = parsed(text);
+        InetAddress address =
+                IpLiteral.parse(text)
+                        .orElseThrow(() ->
+                                new ConcordException.InvalidRequest(
+                                        "'" + text + "' is not an IPv6 address"));
         return address instanceof Inet6Address
                 ? format(ByteBuffer.wrap(address.getAddress()).asShortBuffer())
                 : address.getHostAddress();
-    }
-
-    private static InetAddress parsed(String text) {
-        try {
-            return InetAddress.ofLiteral(text);
-        } catch (IllegalArgumentException e) {
-            throw new ConcordException.InvalidRequest("'" + text + "' is not an IPv6 address");
-        }
     }
 
     private static String format(ShortBuffer groups) {

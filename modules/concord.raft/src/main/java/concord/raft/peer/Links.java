@@ -157,7 +157,7 @@ public final class Links implements AutoCloseable {
     private Link make(Endpoint to) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forTarget(to.toString())
-                        .proxyDetector(_ -> null)
+                        .proxyDetector(ignored -> null)
                         .disableRetry()
                         // A fixed window spares the ping that gRPC sends to size it after replies.
                         .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)

@@ -47,16 +47,15 @@ public final class PeerService {
 
     private void answer(PeerCall call, byte[] request, StreamObserver<byte[]> observer) {
         try {
-            var _ =
-                    handler.answer(call, Request.read(request))
-                            .whenComplete((answer, failure) -> {
-                                if (failure == null) {
-                                    observer.onNext(answer);
-                                    observer.onCompleted();
-                                } else {
-                                    observer.onError(refusal(failure));
-                                }
-                            });
+            handler.answer(call, Request.read(request))
+                    .whenComplete((answer, failure) -> {
+                        if (failure == null) {
+                            observer.onNext(answer);
+                            observer.onCompleted();
+                        } else {
+                            observer.onError(refusal(failure));
+                        }
+                    });
         } catch (RuntimeException e) {
             observer.onError(refusal(e));
         }

@@ -96,8 +96,8 @@ public final class AppliedIndex {
             reached.completeExceptionally(why);
             return;
         }
-        var _ =
-                reached.whenComplete((_, ended) -> {
+        var unused =
+                reached.whenComplete((ignored, ended) -> {
                     if (ended != null) {
                         forget(waiter);
                     }

@@ -78,7 +78,7 @@ public final class ReadBarrier implements AutoCloseable {
                     TimeUnit.SECONDS,
                     new LinkedBlockingQueue<>(),
                     Thread.ofPlatform().daemon().name("concord-pace").factory(),
-                    (round, _) -> round.run());
+                    (round, ignored) -> round.run());
 
     private final RequestCoalescer<Long> leaderRounds =
             new RequestCoalescer<>(() -> ask(Consistency.LEADER), pacer);
@@ -106,7 +106,7 @@ public final class ReadBarrier implements AutoCloseable {
             return applied.await(raft.committedIndex());
         }
         CompletableFuture<Void> passed = new CompletableFuture<>();
-        var _ =
+        var unused =
                 readIndex(level)
                         .whenCompleteAsync(
                                 (index, failure) -> {
@@ -133,7 +133,7 @@ public final class ReadBarrier implements AutoCloseable {
         return once(level)
                 .exceptionallyCompose(failure ->
                         System.nanoTime() - start < RETRY_TIMEOUT_NANOS
-                                ? pause().thenCompose(_ -> ask(level, start))
+                                ? pause().thenCompose(ignored -> ask(level, start))
                                 : CompletableFuture.failedFuture(unavailable(failure)));
     }
 
@@ -158,7 +158,7 @@ public final class ReadBarrier implements AutoCloseable {
             assert raft.termAt(index).orElse(Long.MAX_VALUE) >= term.getAsLong()
                     : "a leader serves reads only from its own term on (dissertation, §6.4)";
             return level == Consistency.STRONG
-                    ? confirmed(term.getAsLong()).thenApply(_ -> index)
+                    ? confirmed(term.getAsLong()).thenApply(ignored -> index)
                     : CompletableFuture.completedFuture(index);
         }
         return raft.otherLeader()
@@ -199,7 +199,7 @@ public final class ReadBarrier implements AutoCloseable {
         }
         Count count = new Count(electorate.needed(), electorate.others().size());
         for (Peer peer : electorate.others()) {
-            var _ =
+            var unused =
                     links.term(peer, limit)
                             .whenComplete((its, failure) -> {
                                 if (failure != null) {

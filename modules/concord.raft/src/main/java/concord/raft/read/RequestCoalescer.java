@@ -59,7 +59,7 @@ final class RequestCoalescer<T> {
             wanted = 0;
             asking = true;
         }
-        var _ =
+        var unused =
                 question.get()
                         .whenComplete((answer, failure) -> {
                             // The next round need not wait for this round's continuations.

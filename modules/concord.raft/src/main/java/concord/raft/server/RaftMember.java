@@ -222,9 +222,9 @@ public final class RaftMember {
     ///
     /// @param onFailure called if the entry failed or its outcome is unknown
     public void submit(byte[] entry, Consumer<Throwable> onFailure) {
-        var _ =
+        var unused =
                 append(entry)
-                        .whenComplete((_, failure) -> {
+                        .whenComplete((ignored, failure) -> {
                             if (failure != null) {
                                 onFailure.accept(failure);
                             }
@@ -318,7 +318,7 @@ public final class RaftMember {
     public void purgeLog(long index) {
         RaftServer.Division now = division;
         if (now != null) {
-            var _ = now.getRaftLog().purge(index);
+            var unused = now.getRaftLog().purge(index);
         }
     }
 

@@ -41,7 +41,7 @@ public record Transport(RaftProperties properties, Parameters parameters) {
         GrpcTransport.use(parameters, followers, addresses);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> {
+                (builder, ignored) -> {
                     builder.addService(service.definition());
                     builder.intercept(
                             new SerializingInterceptor()); // the first is closest to Ratis

@@ -35,7 +35,7 @@ final class FlightObserver implements Observer {
                     barrier.commit();
                 }
             }
-            case Event.SnapshotWritten(_, long index, long bytes, var took) -> {
+            case Event.SnapshotWritten(var file, long index, long bytes, var took) -> {
                 var snapshot = new FlightEvents.Snapshot();
                 if (snapshot.isEnabled()) {
                     snapshot.index = index;

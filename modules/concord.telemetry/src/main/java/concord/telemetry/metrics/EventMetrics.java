@@ -53,36 +53,43 @@ final class EventMetrics {
 
     void on(Event event) {
         switch (event) {
-            case Event.Committed(_, long nanos) -> commit.record(nanos);
-            case Event.Applied(_, int commands, long nanos) -> {
+            case Event.Committed(var proposals, long nanos) -> commit.record(nanos);
+            case Event.Applied(var index, int commands, long nanos) -> {
                 apply.record(nanos);
                 applied.record(commands);
             }
-            case Event.BarrierPassed(var level, long nanos, _) -> {
+            case Event.BarrierPassed(var level, long nanos, var passed) -> {
                 Histogram histogram = barriers.get(level);
                 if (histogram != null) {
                     histogram.record(nanos);
                 }
             }
-            case Event.SnapshotWritten(_, long index, long bytes, var took) -> {
+            case Event.SnapshotWritten(var file, long index, long bytes, var took) -> {
                 snapshot.record(took.toNanos());
                 newest.set(new Written(index, bytes, clock.millis()));
             }
-            case Event.SnapshotFailed _ -> snapshotFailures.increment();
-            case Event.BackupMade(_, _, long revision, _, long bytes, var took, boolean kept) -> {
+            case Event.SnapshotFailed failed -> snapshotFailures.increment();
+            case Event.BackupMade(
+                            var node,
+                            var name,
+                            long revision,
+                            var keys,
+                            long bytes,
+                            var took,
+                            boolean kept) -> {
                 backup.record(took.toNanos());
                 if (kept) {
                     backedUp.set(new Written(revision, bytes, clock.millis()));
                 }
             }
-            case Event.BackupFailed _ -> backupFailures.increment();
-            case Event.LeaderChanged(_, String now, long term) -> {
+            case Event.BackupFailed backupFailed -> backupFailures.increment();
+            case Event.LeaderChanged(var node, String now, long term) -> {
                 if (!now.isEmpty() && leader.getAndSet(new Leader(now, term)).isBefore(now, term)) {
                     leaderChanges.increment();
                 }
             }
-            case Event.DiskFull _ -> diskFull = true;
-            case Event.DiskFreed _ -> diskFull = false;
+            case Event.DiskFull full -> diskFull = true;
+            case Event.DiskFreed diskFreed -> diskFull = false;
             default -> {
                 // covered by the operation and member metrics
             }

@@ -34,11 +34,8 @@ final class HealthProbes {
         try {
             Consistency level = local ? Consistency.EVENTUAL : Consistency.STRONG;
             // Unlike a get, this request is neither counted nor audited.
-            var _ =
-                    opened.handler()
-                            .handle(
-                                    new ProtocolRequest.GetRevision(),
-                                    opened.context().reading(level));
+            opened.handler()
+                    .handle(new ProtocolRequest.GetRevision(), opened.context().reading(level));
             return true;
         } catch (ConcordException e) {
             return false;

@@ -59,7 +59,7 @@ public final class MetricsProvider implements ObserverProvider {
     public Observer open(Settings settings) {
         return settings.get(ENABLED)
                 ? new ServedMetrics(settings.get(HOST), settings.get(PORT), new Metrics())
-                : _ -> {};
+                : event -> {};
     }
 
     /// Metrics with an endpoint that closes with the member.

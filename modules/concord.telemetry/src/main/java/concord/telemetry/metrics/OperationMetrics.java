@@ -90,7 +90,7 @@ final class OperationMetrics implements OperationObserver {
         }
 
         Failures failures(ErrorCode code) {
-            return failures.computeIfAbsent(code, _ -> new Failures());
+            return failures.computeIfAbsent(code, errorCode -> new Failures());
         }
 
         @Override

@@ -24,7 +24,7 @@ final class RequestMetrics implements RequestObserver {
                                         request.method(),
                                         request.route(),
                                         status),
-                                _ -> new LongAdder())
+                                labels -> new LongAdder())
                         .increment();
     }
 

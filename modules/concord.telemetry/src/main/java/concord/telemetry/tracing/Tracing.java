@@ -111,6 +111,6 @@ final class Tracing implements Observer {
     /// Flushes pending spans, with a short timeout.
     @Override
     public void close() {
-        var _ = provider.shutdown().join(CLOSE_LIMIT_MILLIS, TimeUnit.MILLISECONDS);
+        provider.shutdown().join(CLOSE_LIMIT_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

@@ -60,6 +60,6 @@ public final class TracingProvider implements ObserverProvider {
 
     @Override
     public Observer open(Settings settings) {
-        return settings.get(ENABLED) ? Tracing.open(settings) : _ -> {};
+        return settings.get(ENABLED) ? Tracing.open(settings) : event -> {};
     }
 }

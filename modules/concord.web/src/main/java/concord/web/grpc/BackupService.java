@@ -141,7 +141,7 @@ final class BackupService {
         return (Upload<R>)
                 uploads.computeIfAbsent(
                         call,
-                        _ -> {
+                        ignored -> {
                             Upload<R> upload = new Upload<>(work);
                             call.whenOver(() -> {
                                 uploads.remove(call);

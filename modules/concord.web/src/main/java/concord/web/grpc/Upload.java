@@ -61,7 +61,7 @@ final class Upload<R> implements AutoCloseable {
         try {
             while (!pieces.offer(piece, LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (result.isDone()) {
-                    var _ = result();
+                    result();
                     return; // the reader has finished
                 }
             }

@@ -2,6 +2,7 @@ package concord.web.http;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Limits a listener's connections to the configured maximum, or to the number that fits in the
 /// heap alongside the store.
@@ -23,7 +24,8 @@ public final class ConnectionLimiter {
     /// The number of connections allowed even when the heap is full.
     private static final int ALWAYS = 64;
 
-    private static final ScopedValue<Slot> BEYOND = ScopedValue.newInstance();
+    /// The slot of this thread's connection, if that is over the limit.
+    private static final ThreadLocal<@Nullable Slot> BEYOND = new ThreadLocal<>();
 
     private final int max;
     private final int bytes;
@@ -58,7 +60,8 @@ public final class ConnectionLimiter {
 
     /// Returns the limit that this thread's connection exceeds, or 0 if it is within the limit.
     static int exceeded() {
-        return BEYOND.isBound() ? BEYOND.get().max : 0;
+        Slot slot = BEYOND.get();
+        return slot == null ? 0 : slot.max;
     }
 
     /// The slot of one connection.
@@ -79,12 +82,12 @@ public final class ConnectionLimiter {
 
         /// Serves a connection over the limit, which closes after one response.
         public void during(Serving serving) throws InterruptedException {
-            var _ =
-                    ScopedValue.where(BEYOND, this)
-                            .call(() -> {
-                                serving.serve();
-                                return true;
-                            });
+            BEYOND.set(this);
+            try {
+                serving.serve();
+            } finally {
+                BEYOND.remove();
+            }
         }
 
         /// Returns the error message for the client.

@@ -22,7 +22,7 @@ final class DetachedResponse {
     private final Body.Live body;
     private final boolean isLast;
     private final CurrentRequest request = CurrentRequest.get();
-    private Consumer<Optional<Exception>> ended = _ -> {};
+    private Consumer<Optional<Exception>> ended = ignored -> {};
 
     /// @param isLast whether the connection closes afterwards
     DetachedResponse(Body.Live body, boolean isLast) {
@@ -52,11 +52,10 @@ final class DetachedResponse {
             throw e;
         } finally {
             Optional<Exception> why = failure;
-            var _ =
-                    request.during(() -> {
-                        ended.accept(why);
-                        return why;
-                    });
+            request.during(() -> {
+                ended.accept(why);
+                return why;
+            });
         }
         if (isLast) {
             throw new LastAnswerException();

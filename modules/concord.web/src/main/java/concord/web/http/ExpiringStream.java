@@ -29,7 +29,7 @@ public final class ExpiringStream<T> implements Iterator<T>, AutoCloseable {
         this.stream = stream;
         this.entries = stream.iterator();
         this.limit = limit;
-        var _ =
+        var unused =
                 over.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS)
                         .thenAccept(isLate -> {
                             if (isLate) {

@@ -18,7 +18,7 @@ final class Interruption {
     synchronized boolean end() {
         ended = true;
         if (interrupted) {
-            var _ = Thread.interrupted();
+            Thread.interrupted();
         }
         return interrupted;
     }

@@ -97,8 +97,9 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
 
         /// Serves requests until the connection closes or a response detaches from its request.
         private @Nullable DetachedResponse requests(Limit limit) throws InterruptedException {
+            RequestTimeouts.CURRENT.set(timeouts);
             try {
-                ScopedValue.where(RequestTimeouts.CURRENT, timeouts).call(() -> serve(limit));
+                http1.handle(limit);
             } catch (LiveAnswerException e) {
                 return e.rest();
             } catch (LastAnswerException | ServerConnectionException e) {
@@ -106,15 +107,12 @@ public final class LingeringHttp1 implements ServerConnectionSelector {
             } catch (CloseConnectionException e) {
                 drain.run();
                 throw e;
+            } finally {
+                RequestTimeouts.CURRENT.remove();
             }
             if (!closing) {
                 drain.run(); // Helidon returned on an unparsable request
             }
-            return null;
-        }
-
-        private @Nullable Void serve(Limit limit) throws InterruptedException {
-            http1.handle(limit);
             return null;
         }
 

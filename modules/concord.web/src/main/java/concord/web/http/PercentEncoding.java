@@ -84,7 +84,7 @@ final class PercentEncoding {
 
     private static byte[] utf8(byte[] bytes) {
         try {
-            var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             return bytes;
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("the percent-decoded bytes are not UTF-8", e);

@@ -1,18 +1,21 @@
 package concord.web.http;
 
+import static java.util.Objects.requireNonNull;
+
 import io.helidon.common.buffers.DataWriter;
 import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.http1.Http1ConnectionListener;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Times a connection's current request or large response. Without timeouts, slow clients could
 /// occupy the limited connections indefinitely.
 final class RequestTimeouts {
 
     /// The instance for the current thread's connection.
-    static final ScopedValue<RequestTimeouts> CURRENT = ScopedValue.newInstance();
+    static final ThreadLocal<@Nullable RequestTimeouts> CURRENT = new ThreadLocal<>();
 
     /// Records the start and end of request headers.
     static final Http1ConnectionListener LISTENER = new HeadListener();
@@ -53,17 +56,18 @@ final class RequestTimeouts {
     /// Whether this thread's client uses HTTP/1.0. It has no chunked encoding, so a response of
     /// unknown length ends by closing the connection.
     static boolean isFromOldClient() {
-        return CURRENT.isBound() && CURRENT.get().isOld;
+        RequestTimeouts timeouts = CURRENT.get();
+        return timeouts != null && timeouts.isOld;
     }
 
     /// Times the transfer of a body until the result is closed.
     ///
     /// @param timeout the limit on an HTTP/2 stream, which shares its connection
     static Transfer body(Duration timeout) {
-        if (!CURRENT.isBound()) {
+        RequestTimeouts timeouts = CURRENT.get();
+        if (timeouts == null) {
             return new Http2Transfer(timeout);
         }
-        RequestTimeouts timeouts = CURRENT.get();
         timeouts.bodyDeadlineNanos = in(timeouts.bodyTimeout);
         return () -> timeouts.bodyDeadlineNanos = NOTHING;
     }
@@ -85,13 +89,13 @@ final class RequestTimeouts {
 
         @Override
         public void prologue(ConnectionContext context, HttpPrologue prologue) {
-            RequestTimeouts timeouts = CURRENT.get();
+            RequestTimeouts timeouts = requireNonNull(CURRENT.get());
             timeouts.headDeadlineNanos = in(timeouts.headTimeout);
         }
 
         @Override
         public void headers(ConnectionContext context, Headers headers) {
-            CURRENT.get().headDeadlineNanos = NOTHING;
+            requireNonNull(CURRENT.get()).headDeadlineNanos = NOTHING;
         }
     }
 }

@@ -124,7 +124,7 @@ public final class Routes {
 
     /// Drains an unread body to reach the next request. Helidon would do so without a timeout.
     private void skipBody(ServerRequest request) {
-        try (var _ = RequestTimeouts.body(bodyTimeout)) {
+        try (var ignored = RequestTimeouts.body(bodyTimeout)) {
             request.content().consume();
         } catch (RequestException e) {
             // The client reset the stream and expects no response.
@@ -167,7 +167,7 @@ public final class Routes {
         TraceContext trace = observed.begin(request, matched.route());
         CurrentRequest current = new CurrentRequest(RequestId.of(request.headers()), trace);
         try (ResponseShare held = room.response()) {
-            var _ = current.during(() -> answer(request, response, observed, matched, held));
+            current.during(() -> answer(request, response, observed, matched, held));
         }
     }
 
@@ -199,8 +199,8 @@ public final class Routes {
                 || (unread && isEndless(request))) {
             answer = answer.asLast();
         }
-        try (var _ = onItsWay(held);
-                var _ =
+        try (var ignored = onItsWay(held);
+                var unused =
                         held.isEmpty() && !(answer.body() instanceof Body.Streamed)
                                 ? Transfer.UNWATCHED
                                 : held.transfer(() -> {})) {
@@ -278,7 +278,7 @@ public final class Routes {
     private static RouteMatch refusal(String route, RuntimeException why) {
         return new RouteMatch(
                 route,
-                _ -> {
+                share -> {
                     throw why;
                 });
     }

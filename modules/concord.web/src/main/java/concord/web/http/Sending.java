@@ -1,5 +1,7 @@
 package concord.web.http;
 
+import static java.util.Objects.requireNonNull;
+
 import io.helidon.common.buffers.DataReader;
 import io.helidon.common.buffers.DataWriter;
 import io.helidon.http.HeaderNames;
@@ -60,7 +62,7 @@ final class Sending {
     /// Whether the response can detach from its request. That needs chunked encoding and an
     /// unshared connection.
     private static boolean mayGoOn() {
-        return RequestTimeouts.CURRENT.isBound() && !RequestTimeouts.isFromOldClient();
+        return RequestTimeouts.CURRENT.get() != null && !RequestTimeouts.isFromOldClient();
     }
 
     private void send(Body.Whole body, boolean head) {
@@ -96,7 +98,7 @@ final class Sending {
             out.write(body.greeting().getBytes(StandardCharsets.UTF_8));
             out.flush();
         } catch (IOException | RuntimeException e) {
-            write(body.source(), _ -> {}, OutputStream::nullOutputStream, () -> {});
+            write(body.source(), ignored -> {}, OutputStream::nullOutputStream, () -> {});
             throw new CloseConnectionException("the client disconnected before the response", e);
         }
         throw new LiveAnswerException(new DetachedResponse(body, isLast));
@@ -104,7 +106,7 @@ final class Sending {
 
     private void send(Body.Streamed body, boolean head) {
         if (!head && RequestTimeouts.isFromOldClient()) {
-            DataWriter connection = RequestTimeouts.CURRENT.get().writer();
+            DataWriter connection = requireNonNull(RequestTimeouts.CURRENT.get()).writer();
             write(
                     body.source(),
                     body.writer(),
@@ -117,7 +119,11 @@ final class Sending {
             compressed();
         }
         if (head) {
-            write(body.source(), _ -> response.send(), OutputStream::nullOutputStream, () -> {});
+            write(
+                    body.source(),
+                    ignored -> response.send(),
+                    OutputStream::nullOutputStream,
+                    () -> {});
             return;
         }
         write(body.source(), body.writer(), () -> held.counted(stream(compressed)), this::end);
@@ -130,7 +136,7 @@ final class Sending {
     ///   producing the body failed
     static void write(
             AutoCloseable source, Body.Writer writer, Supplier<OutputStream> to, Runnable end) {
-        try (AutoCloseable _ = source) {
+        try (AutoCloseable ignored = source) {
             OutputStream out = new LazyBufferedOutput(to.get(), SMALL_BYTES);
             writer.write(out);
             out.close();

@@ -237,7 +237,7 @@ public final class Call {
             return;
         }
         long left = Math.max(0, deadlineNanos - System.nanoTime());
-        var _ =
+        var unused =
                 deadline.completeOnTimeout(true, left, TimeUnit.NANOSECONDS)
                         .thenAccept(passed -> {
                             if (passed) {

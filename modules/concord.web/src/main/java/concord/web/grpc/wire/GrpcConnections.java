@@ -286,7 +286,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 return;
             }
             calls.forEach(LiveStream::stop);
-            var _ =
+            var unused =
                     streams.over()
                             .thenRunAsync(
                                     this::end,

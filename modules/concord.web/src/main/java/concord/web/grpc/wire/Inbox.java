@@ -99,7 +99,7 @@ public final class Inbox<Q> implements AutoCloseable {
             alarm.cancel(false);
             alarm = new CompletableFuture<>();
             alarmNanos = due;
-            var _ =
+            var unused =
                     alarm.completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS)
                             .thenRun(this::signal);
         }

@@ -48,7 +48,7 @@ final class MessageParts {
                     && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
                 count(field, in.readRawVarint32(), depth);
             } else {
-                var _ = in.skipField(tag);
+                var unused = in.skipField(tag);
             }
         }
     }

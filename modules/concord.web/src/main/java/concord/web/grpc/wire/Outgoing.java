@@ -63,7 +63,7 @@ final class Outgoing {
     ///
     /// @throws RefusalException if the call is aborted or the client stalls
     void message(MessageLite message, Call call, Method.Patience patience) {
-        try (var _ = call.sending()) {
+        try (var ignored = call.sending()) {
             OutputStream out =
                     new OutputStream() {
                         @Override
@@ -150,7 +150,7 @@ final class Outgoing {
         if (last.getSerializedSize() <= PIECE_BYTES && sentAtOnce(framed(last))) {
             return true;
         }
-        try (var _ = Transfer.within(timeout)) {
+        try (var ignored = Transfer.within(timeout)) {
             message(last, call, Method.Patience.A_MINUTE);
         }
         return false;
