@@ -1,15 +1,20 @@
 package concord.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.raft.config.RaftSettings;
+import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,13 +37,29 @@ class JoinOnlyTest {
     void aMemberWaitsUntilItIsAdded() {
         Map<String, String> joining =
                 Map.of("cluster.join-only", "true", "cluster.bootstrap-expect", "1");
+        AtomicBoolean waits = new AtomicBoolean();
+        Logger logger = Logger.getLogger("concord.raft");
+        Level level = logger.getLevel();
+        logger.setLevel(Level.INFO);
+        logger.setFilter(line -> {
+            if (String.valueOf(line.getMessage()).contains("may only join")) {
+                waits.set(true);
+            }
+            return !line.getLevel().equals(Level.INFO); // other tests run meanwhile
+        });
         try (TestCluster cluster = TestCluster.of(1).start(directory)) {
             cluster.stop("n1");
             try (Newcomer second = Newcomer.of(cluster, "n2", directory, joining)) {
+                // A member that finds a cluster waits anyway, so n1 stays down until n2 has looked.
+                Await.until("n2 has decided", () -> waits.get() || second.opening().isDone());
+                assertFalse(second.opening().isDone(), "n2 did not wait to be added");
                 Concord first = cluster.restart("n1");
                 first.cluster().add("n2", second.address());
                 assertEquals(first.cluster().identity(), second.member().cluster().identity());
             }
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(level);
         }
     }
 }
