@@ -18,12 +18,16 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /// Leases.
 record LeaseService(Node node) {
+
+    private static final int RENEWED_AT_ONCE = 256;
 
     private static final long TTL_MAX_SECONDS = 9_000_000_000L;
 
@@ -81,11 +85,29 @@ record LeaseService(Node node) {
             if (ids.size() == 1) {
                 answers.accept(renew(client, ids.getFirst().getID()));
             } else {
-                ids.stream()
-                        .gather(Gatherers.mapConcurrent(256, it -> renew(client, it.getID())))
-                        .forEach(answers);
+                for (int i = 0; i < ids.size(); i += RENEWED_AT_ONCE) {
+                    renewAll(client, ids.subList(i, Math.min(ids.size(), i + RENEWED_AT_ONCE)))
+                            .forEach(renewal -> answers.accept(outcome(renewal)));
+                }
             }
         }
+    }
+
+    /// Returns when all renewals have ended.
+    private List<Future<Message>> renewAll(Client client, List<LeaseId> ids) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return ids.stream().map(id -> threads.submit(() -> renew(client, id.getID()))).toList();
+        }
+    }
+
+    private static Message outcome(Future<Message> ended) {
+        if (ended.state() == Future.State.SUCCESS) {
+            return ended.resultNow();
+        }
+        Throwable failure = ended.exceptionNow();
+        throw failure instanceof RuntimeException known
+                ? known
+                : new IllegalStateException(failure);
     }
 
     private Message renew(Client client, long id) {
