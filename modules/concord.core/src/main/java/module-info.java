@@ -25,6 +25,10 @@ module concord.core {
             concord.client,
             concord.etcd,
             concord.telemetry;
+    exports concord.core.file to
+            concord.audit,
+            concord.raft,
+            org.apache.ratis;
     exports concord.core.recipe;
     exports concord.core.request to
             concord.client,

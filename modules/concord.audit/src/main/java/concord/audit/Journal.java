@@ -1,6 +1,7 @@
 package concord.audit;
 
 import concord.core.audit.AuditAnchor;
+import concord.core.file.Sync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
@@ -64,7 +65,7 @@ final class Journal implements AutoCloseable {
             this.headWriter = new Head.Writer(disk, directory);
             noteHead();
             headWriter.force();
-            forceDirectory();
+            Sync.force(directory);
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
@@ -81,12 +82,6 @@ final class Journal implements AutoCloseable {
             } catch (FileAlreadyExistsException e) {
                 name = name.next();
             }
-        }
-    }
-
-    private void forceDirectory() throws IOException {
-        try (Disk.File entries = disk.open(directory, StandardOpenOption.READ)) {
-            entries.force();
         }
     }
 
@@ -146,7 +141,7 @@ final class Journal implements AutoCloseable {
         file = next;
         size = 0;
         headWriter.force();
-        forceDirectory();
+        Sync.force(directory);
     }
 
     /// Deletes the files dated before `oldest` and records the new base.
@@ -171,7 +166,7 @@ final class Journal implements AutoCloseable {
         for (TrailFile gone : old) {
             Files.deleteIfExists(gone.in(directory));
         }
-        forceDirectory();
+        Sync.force(directory);
         return old;
     }
 

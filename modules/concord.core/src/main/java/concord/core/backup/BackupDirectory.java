@@ -3,6 +3,7 @@ package concord.core.backup;
 import concord.core.Backup;
 import concord.core.ConcordException;
 import concord.core.file.OwnerOnly;
+import concord.core.file.Sync;
 import concord.core.machine.BackupFormat;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -94,9 +94,9 @@ public record BackupDirectory(Path path) {
                             new BufferedOutputStream(Files.newOutputStream(temporary), BUFFER)) {
                         backup = source.apply(out);
                     }
-                    force(temporary);
+                    Sync.force(temporary);
                     Backup named = moved(temporary, backup);
-                    force(path);
+                    forceDirectory();
                     return named;
                 }
             });
@@ -146,7 +146,7 @@ public record BackupDirectory(Path path) {
 
     private boolean reserve(Path temporary, Path file) throws IOException {
         try {
-            Files.createFile(temporary, OwnerOnly.in(path));
+            OwnerOnly.create(temporary);
         } catch (FileAlreadyExistsException e) {
             return false;
         }
@@ -162,7 +162,7 @@ public record BackupDirectory(Path path) {
         try {
             BackupFormat.Whole whole = write(temporary, source);
             Files.move(temporary, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-            force(path);
+            forceDirectory();
             return whole.about().named(name, whole.bytes(), whole.stateHash());
         } catch (IOException | RuntimeException | Error e) {
             Files.deleteIfExists(temporary);
@@ -175,22 +175,15 @@ public record BackupDirectory(Path path) {
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
             whole = source.writeTo(out);
         }
-        force(file);
+        Sync.force(file);
         return whole;
     }
 
-    /// Makes a file or a directory durable, as far as the file system can.
-    private static void force(Path path) throws IOException {
-        if (Files.isDirectory(path)) {
-            try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-                channel.force(true);
-            } catch (IOException e) {
-                // Windows cannot open a directory and does not need the sync.
-            }
-        } else {
-            try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
+    private void forceDirectory() {
+        try {
+            Sync.force(path);
+        } catch (IOException e) {
+            // Some network file systems, where backups often go, cannot sync a directory.
         }
     }
 
@@ -220,7 +213,8 @@ public record BackupDirectory(Path path) {
 
         @Override
         public void close() {
-            try (stream) {
+            try {
+                stream.close();
                 Files.deleteIfExists(file);
             } catch (IOException e) {
                 // The next cleanup deletes it.
@@ -268,7 +262,7 @@ public record BackupDirectory(Path path) {
     /// Creates a uniquely named temporary file in the directory.
     private Path temporary() throws IOException {
         Files.createDirectories(path);
-        return Files.createFile(path.resolve(UUID.randomUUID() + TEMPORARY), OwnerOnly.in(path));
+        return OwnerOnly.create(path.resolve(UUID.randomUUID() + TEMPORARY));
     }
 
     /// Returns the file name for a creation time.

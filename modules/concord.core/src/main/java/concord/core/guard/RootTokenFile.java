@@ -2,15 +2,12 @@ package concord.core.guard;
 
 import concord.core.ConcordException;
 import concord.core.file.OwnerOnly;
+import concord.core.file.Sync;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -40,24 +37,12 @@ public record RootTokenFile(Path directory) {
                 Files.delete(next()); // left empty by a crash
             }
             String made = secret.get();
-            write(made);
+            Files.writeString(OwnerOnly.create(next()), made + "\n", StandardOpenOption.WRITE);
+            Sync.force(next());
+            Sync.force(directory);
             return made;
         } catch (IOException e) {
             throw failed(e);
-        }
-    }
-
-    private void write(String secret) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(
-                        next(),
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        OwnerOnly.in(directory))) {
-            ByteBuffer bytes = ByteBuffer.wrap((secret + "\n").getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
         }
     }
 

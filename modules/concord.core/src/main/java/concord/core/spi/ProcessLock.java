@@ -85,7 +85,8 @@ public final class ProcessLock implements Closeable {
             throw inUse.apply(Optional.empty()); // an earlier release in another class loader
         }
         if (renewed == null) {
-            throw inUse.apply(Optional.of(pid(read(path))));
+            long holder = pid(read(path));
+            throw inUse.apply(Optional.of(holder == 0 ? pid(read(owner)) : holder));
         }
         ProcessHandle self = ProcessHandle.current();
         String recorded = read(owner);

@@ -1,6 +1,7 @@
 package concord.raft.apply;
 
 import concord.core.ConcordException;
+import concord.core.file.Sync;
 import concord.core.spi.Machine;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
@@ -8,7 +9,6 @@ import concord.core.spi.Proposal;
 import concord.raft.commit.Batch;
 import concord.raft.commit.LogEntry;
 import concord.raft.commit.TraceSteps;
-import concord.raft.disk.DataDirectory;
 import concord.raft.disk.LogProgress;
 import concord.raft.disk.ReceivedSnapshots;
 import concord.raft.disk.RepairAdvice;
@@ -140,6 +140,7 @@ public final class LogMachine extends BaseStateMachine
     @Override
     public void pause() {
         try {
+            snapshots.abandon();
             transfers = received.force();
             // Order matters: the previous snapshot may be installed and loaded at any moment.
             if (!snapshots.hasUnloadedSnapshot()
@@ -160,7 +161,7 @@ public final class LogMachine extends BaseStateMachine
     public void reinitialize() throws IOException {
         isLoading = true;
         try {
-            DataDirectory.force(received.group());
+            Sync.force(received.group());
             @Nullable TermIndex at = load();
             if (at == null) {
                 throw new IOException("the snapshot file is missing");

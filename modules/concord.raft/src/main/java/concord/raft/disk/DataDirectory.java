@@ -2,19 +2,18 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.file.Sync;
 import concord.core.spi.ProcessLock;
 import concord.raft.form.Agreement;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Formation;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -175,7 +174,7 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     @Override
     public void dropFormation() throws IOException {
         Files.deleteIfExists(root.resolve("formation"));
-        force(root);
+        Sync.force(root);
     }
 
     /// Returns the settings for stored and replicated data. The value limit is raised to the
@@ -250,16 +249,9 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     static void writeDurably(Path path, CharSequence text) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         Files.writeString(temporary, text);
-        force(temporary);
+        Sync.force(temporary);
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        force(path.resolveSibling("."));
-    }
-
-    /// Fsyncs a file's content or a directory's entries.
-    public static void force(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Sync.force(path.resolveSibling("."));
     }
 
     private static String reason(IOException e) {

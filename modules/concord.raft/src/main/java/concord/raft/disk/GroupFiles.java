@@ -1,8 +1,10 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+import concord.core.file.Sync;
 import concord.raft.form.ClusterId;
 import concord.raft.peer.Peer;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,9 +45,9 @@ public final class GroupFiles {
     public void prepare(Collection<Peer> founders) throws IOException {
         requireAll();
         StoredMembership.keep(group, founders);
-        DataDirectory.force(group);
-        DataDirectory.force(directory.raft());
-        DataDirectory.force(directory.root());
+        Sync.force(group);
+        Sync.force(directory.raft());
+        Sync.force(directory.root());
         directory.noteGroup(cluster);
     }
 
@@ -59,11 +61,11 @@ public final class GroupFiles {
             return;
         }
         if (!Files.exists(current.resolve(VOTE))) {
-            throw lost(Files.exists(current) ? current.resolve(VOTE) : group);
+            throw lost((Files.exists(current) ? current.resolve(VOTE) : group).toString());
         }
         if (StoredMembership.hasApplied(group) && !hasEntries()) {
             if (!received.hasAny()) {
-                throw lost(current.resolve("log_*"));
+                throw lost(current + File.separator + "log_*");
             }
             // A new member: Ratis stores the membership with the first chunk of a snapshot.
             StoredMembership.forget(group);
@@ -77,7 +79,7 @@ public final class GroupFiles {
                         SimpleStateMachineStorage.SNAPSHOT_REGEX);
     }
 
-    private ConcordException.OpenFailed lost(Path what) {
+    private ConcordException.OpenFailed lost(String what) {
         return new ConcordException.OpenFailed(
                 "the log of this member is missing: "
                         + what

@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import concord.raft.form.ClusterId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -42,7 +43,7 @@ public final class GroupReplacement {
     /// Installs the staged group.
     public void commit(ClusterId id) throws IOException {
         forceTree(staging);
-        DataDirectory.force(directory.root());
+        Sync.force(directory.root());
         directory.join(id);
         settle();
     }
@@ -81,9 +82,9 @@ public final class GroupReplacement {
     private void move(Path from, Path to) throws IOException {
         Files.createDirectories(to.resolveSibling("."));
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DataDirectory.force(to.resolveSibling("."));
-        DataDirectory.force(from.resolveSibling("."));
-        DataDirectory.force(directory.root());
+        Sync.force(to.resolveSibling("."));
+        Sync.force(from.resolveSibling("."));
+        Sync.force(directory.root());
     }
 
     /// Deletes a staged group that was never installed.
@@ -91,12 +92,12 @@ public final class GroupReplacement {
         for (Path path : DataDirectory.tree(staging).reversed()) {
             Files.delete(path);
         }
-        DataDirectory.force(directory.root());
+        Sync.force(directory.root());
     }
 
     private static void forceTree(Path root) throws IOException {
         for (Path path : DataDirectory.tree(root)) {
-            DataDirectory.force(path);
+            Sync.force(path);
         }
     }
 }

@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ public record ReceivedSnapshots(Path group) {
     public List<Path> force() throws IOException {
         List<Path> all = DataDirectory.tree(transfers());
         for (Path each : all) {
-            DataDirectory.force(each);
+            Sync.force(each);
         }
         return all;
     }
@@ -68,7 +69,7 @@ public record ReceivedSnapshots(Path group) {
                 deleteTree(snapshots);
                 Files.move(aside, snapshots, StandardCopyOption.ATOMIC_MOVE);
             }
-            DataDirectory.force(group);
+            Sync.force(group);
         }
     }
 

@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -40,8 +41,8 @@ final class SegmentWriter implements Closeable {
     SegmentWriter(Path directory, long firstIndex) throws IOException {
         this.segment = Segments.Segment.open(directory, firstIndex);
         Files.write(segment.path(), SegmentScan.HEADER, StandardOpenOption.CREATE_NEW);
-        DataDirectory.force(segment.path());
-        DataDirectory.force(directory);
+        Sync.force(segment.path());
+        Sync.force(directory);
         this.size = SegmentScan.HEADER.length;
         this.file = new RandomAccessFile(segment.path().toFile(), "rw");
         try {

@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import concord.core.spi.Image;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -55,7 +56,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             }
         }
         // The last process may have renamed a snapshot without syncing, and the log is purged next.
-        DataDirectory.force(directory);
+        Sync.force(directory);
     }
 
     private static boolean isOrphanedChecksum(Path file) {
@@ -146,10 +147,10 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                 image.writeTo(out);
             }
             MD5Hash sum = MD5Hash.newInstance(md5.digest());
-            DataDirectory.force(temporary);
+            Sync.force(temporary);
             MD5FileUtil.saveMD5File(file.toFile(), sum);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            DataDirectory.force(file.resolveSibling("."));
+            Sync.force(file.resolveSibling("."));
             return sum;
         } catch (IOException | RuntimeException e) {
             deleteQuietly(temporary);

@@ -16,9 +16,12 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -38,6 +41,8 @@ public final class Snapshots {
 
     /// One may be in transfer to a follower while the next two are written.
     private static final int KEPT = 3;
+
+    private static final int ABANDON_SECONDS = 5;
 
     private final Machine machine;
     private final Observer observer;
@@ -238,6 +243,22 @@ public final class Snapshots {
         }
     }
 
+    /// Gives up the snapshot in progress, if there is one, and waits until its file is closed. A
+    /// received snapshot is about to replace its directory, which Windows refuses until then.
+    public void abandon() {
+        if (!writing) {
+            return;
+        }
+        cancelled = true;
+        try {
+            writer.submit(() -> cancelled = false).get(ABANDON_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the snapshot in progress has not ended", e);
+        }
+    }
+
     private boolean hasRoom() {
         try {
             return space.has(Math.max(logBytes, lastBytes));
@@ -261,7 +282,7 @@ public final class Snapshots {
             onDurable.run();
         } catch (IOException | RuntimeException e) {
             if (cancelled) {
-                LOG.log(System.Logger.Level.DEBUG, "the final snapshot was cancelled", e);
+                LOG.log(System.Logger.Level.DEBUG, "the snapshot was cancelled", e);
             } else {
                 observer.on(new Event.SnapshotFailed(at.getIndex(), e));
             }
@@ -271,7 +292,7 @@ public final class Snapshots {
         }
     }
 
-    /// Aborts a snapshot write when shutdown times out or disk space runs out.
+    /// Aborts a snapshot write when it is cancelled or disk space runs out.
     private final class Guarded extends OutputStream {
         private static final int LOOK_EVERY_BYTES = 1 << 20;
 
@@ -290,7 +311,7 @@ public final class Snapshots {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             if (cancelled) {
-                throw new InterruptedIOException("the member is stopping; all data is in the log");
+                throw new InterruptedIOException("the snapshot is not needed");
             }
             unseen += length;
             if (unseen >= LOOK_EVERY_BYTES) {

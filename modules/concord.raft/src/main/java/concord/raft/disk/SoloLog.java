@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ public final class SoloLog implements Closeable {
         if (logEnd < applied) {
             Segments.in(directory).delete(applied);
         }
-        DataDirectory.force(directory);
+        Sync.force(directory);
     }
 
     public long term() {
@@ -139,7 +140,7 @@ public final class SoloLog implements Closeable {
             writer.trim();
             writer.close();
             writer.segment().closeAt(lastIndex);
-            DataDirectory.force(directory);
+            Sync.force(directory);
             writer = new SegmentWriter(directory, entry.getIndex());
         }
         writer.append(entry);

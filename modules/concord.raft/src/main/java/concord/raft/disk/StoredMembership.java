@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+import concord.core.file.Sync;
 import concord.raft.peer.Peer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,7 +71,7 @@ public final class StoredMembership {
     static void forget(Path group) throws IOException {
         Path current = group.resolve(CURRENT);
         Files.delete(current.resolve(CONFIGURATION));
-        DataDirectory.force(current);
+        Sync.force(current);
     }
 
     /// Whether the files show that a group has started: it has a stored membership, a snapshot, or

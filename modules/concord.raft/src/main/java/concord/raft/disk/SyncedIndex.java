@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -32,7 +33,7 @@ final class SyncedIndex implements AutoCloseable {
         if (isNew) {
             write(UNKNOWN);
             file.force(true);
-            DataDirectory.force(group);
+            Sync.force(group);
         }
     }
 

@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+import concord.core.file.Sync;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.raft.disk.SegmentScan.Finding;
@@ -39,10 +40,10 @@ public final class TailRepair {
                     long synced = SyncedIndex.read(segments.resolveSibling("."));
                     repairSegment(segment, synced, copies, observer);
                 }
-                DataDirectory.force(segment.path());
+                Sync.force(segment.path());
             }
             if (Files.isDirectory(segments)) {
-                DataDirectory.force(segments);
+                Sync.force(segments);
             }
         } catch (IOException e) {
             throw new ConcordException.OpenFailed(
@@ -104,7 +105,7 @@ public final class TailRepair {
             copy = copies.resolve(segment.getFileName() + "." + number++);
         } while (Files.exists(copy));
         Files.copy(segment, copy);
-        DataDirectory.force(copy);
+        Sync.force(copy);
         return copy;
     }
 

@@ -7,6 +7,8 @@ import concord.tls.TlsFiles;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /// Mutual TLS between members.
 ///
@@ -47,6 +49,12 @@ public final class MutualTls {
 
     /// The configuration for Ratis' gRPC, of servers and clients alike.
     public GrpcTlsConfig forGrpc() {
-        return new GrpcTlsConfig(keyManager, trustManager, true);
+        return GrpcTlsConfig.newBuilder()
+                .setKeyManager(keyManager)
+                .setTrustManager(trustManager)
+                .setMutualTls(true)
+                // Ratis' server insists on OpenSSL otherwise, which is bundled only for Linux.
+                .setSslProvider(OpenSsl.isAvailable() ? null : SslProvider.JDK)
+                .build();
     }
 }

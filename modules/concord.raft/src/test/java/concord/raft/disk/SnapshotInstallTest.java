@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,12 +11,14 @@ import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Position;
 import concord.core.spi.Surroundings;
+import concord.raft.Durable;
 import concord.raft.apply.LogClock;
 import concord.raft.apply.LogListener;
 import concord.raft.apply.LogMachine;
 import concord.raft.apply.SkippedEntries;
 import concord.raft.commit.TraceSteps;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +39,7 @@ class SnapshotInstallTest {
     @TempDir Path group;
 
     private Runnable duringLoad = () -> {};
+    private Image image = stub(Image.class, Map.of());
     private RaftStorage storage;
     private Snapshots snapshots;
     private LogMachine follower;
@@ -43,13 +47,7 @@ class SnapshotInstallTest {
     @BeforeEach
     void start_from_a_snapshot() throws IOException {
         Machine machine =
-                stub(
-                        Machine.class,
-                        Map.of(
-                                "capture",
-                                () -> stub(Image.class, Map.of()),
-                                "restore",
-                                this::load));
+                stub(Machine.class, Map.of("capture", () -> image, "restore", this::load));
         Observer nobody = _ -> {};
         storage = StoredMembership.storage(group, RaftStorage.StartupOption.FORMAT);
         snapshots =
@@ -108,6 +106,32 @@ class SnapshotInstallTest {
         follower.reinitialize();
 
         assertEquals(20, follower.getLastAppliedTermIndex().getIndex());
+    }
+
+    /// Windows cannot rename a directory in which a file is open.
+    @Test
+    void anOwnSnapshotInProgressIsClosedBeforeItsDirectoryIsReplaced() throws IOException {
+        image =
+                (Image)
+                        Proxy.newProxyInstance(
+                                Image.class.getClassLoader(),
+                                new Class<?>[] {Image.class},
+                                (_, method, arguments) -> {
+                                    while (method.getName().equals("writeTo")) {
+                                        ((OutputStream) arguments[0]).write(new byte[1]);
+                                        Thread.yield();
+                                    }
+                                    return null;
+                                });
+        snapshots.make(TermIndex.valueOf(1, 20));
+        Path temporary = group.resolve("sm").resolve("snapshot.1_20.tmp");
+        Durable.await(() -> Files.exists(temporary));
+        try {
+            follower.pause();
+            assertFalse(Files.exists(temporary));
+        } finally {
+            snapshots.finish(null, 0, Duration.ZERO);
+        }
     }
 
     private void install(long index) throws IOException {

@@ -38,15 +38,15 @@ class VoteFileTest {
     }
 
     @Test
-    void is_replaced_and_can_be_given_up() throws Exception {
+    void isReplacedOnlyWhenItIsClosed() throws Exception {
         Path file = directory.resolve("raft-meta");
         write(new AtomicFileOutputStream(file.toFile()), "n1");
-        write(new AtomicFileOutputStream(file.toFile()), "n2");
-        assertEquals("n2", votedFor(file));
+        var next = new AtomicFileOutputStream(file.toFile());
+        next.write('#');
+        next.flush();
+        assertEquals("n1", votedFor(file));
 
-        var given = new AtomicFileOutputStream(file.toFile());
-        given.write('x');
-        given.abort();
+        write(next, "n2");
         assertEquals("n2", votedFor(file));
         assertFalse(Files.exists(AtomicFileOutputStream.getTemporaryFile(file.toFile()).toPath()));
     }

@@ -13,15 +13,16 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /// An authority of members on this machine, and their files.
-final class Authority {
+public final class Authority {
 
     private static final Instant FROM = Instant.parse("2020-01-01T00:00:00Z");
 
     private final concord.tls.Authority authority;
 
-    Authority(String name) {
+    public Authority(String name) {
         authority = new concord.tls.Authority(name, FROM, tomorrow());
     }
 
@@ -51,6 +52,15 @@ final class Authority {
                         Files.writeString(folder.resolve("key.pem"), member.keyPem()),
                         Files.writeString(folder.resolve("ca.pem"), pem()))
                 .orElseThrow();
+    }
+
+    /// Writes the files of a new member, and returns the settings that name them.
+    public Map<String, String> settings(Path folder, String subject) throws IOException {
+        TlsFiles files = write(folder, sign(subject));
+        return Map.of(
+                "raft.tls.cert", files.certificate().orElseThrow().path().toString(),
+                "raft.tls.key", files.key().orElseThrow().path().toString(),
+                "raft.tls.ca", files.authority().orElseThrow().path().toString());
     }
 
     static String serial(KeyedCertificate keyed) {

@@ -13,11 +13,9 @@ import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.TestCluster;
 import concord.testkit.TestClusterPlan;
-import concord.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -119,11 +117,6 @@ class ClusterTlsTest {
     }
 
     private Map<String, String> write(Authority authority, String id) throws IOException {
-        Path folder = Files.createDirectories(directory.resolve("tls-" + id));
-        TlsFiles files = authority.write(folder, authority.sign(id));
-        return Map.of(
-                "raft.tls.cert", files.certificate().orElseThrow().path().toString(),
-                "raft.tls.key", files.key().orElseThrow().path().toString(),
-                "raft.tls.ca", files.authority().orElseThrow().path().toString());
+        return authority.settings(directory.resolve("tls-" + id), id);
     }
 }

@@ -1,0 +1,59 @@
+package concord.raft.windows;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// What Windows refuses and Linux allows. The rules ask Linux for open files and locks, so they
+/// also see those of `java.io` and of other processes. All paths are of the real file system.
+final class WindowsRules {
+
+    /// Every refusal, since the code may swallow one.
+    static final Queue<String> REFUSED = new ConcurrentLinkedQueue<>();
+
+    private WindowsRules() {}
+
+    static IOException refuse(String what, Path path) {
+        REFUSED.add(what + " " + path.getFileName());
+        return new AccessDeniedException(path.toString(), null, "Windows cannot " + what);
+    }
+
+    /// Locks are mandatory. Only the channel that holds one may use the file.
+    static void open(Path path, boolean writes) throws IOException {
+        if (Files.isDirectory(path)) {
+            throw refuse("open the directory", path);
+        }
+        if (!writes && Files.isRegularFile(path)) {
+            String locks = Files.readString(path.resolve("/proc/locks"));
+            if (locks.contains(":" + Files.getAttribute(path, "unix:ino") + " ")) {
+                throw refuse("read the locked file", path);
+            }
+        }
+    }
+
+    /// Stricter than Windows, which lets a file go that only `java.nio` has open.
+    static void remove(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            return;
+        }
+        Path real = path.toRealPath();
+        for (File descriptor : new File("/proc/self/fd").listFiles()) {
+            if (isBelow(real.resolve(descriptor.getPath()), real)) {
+                throw refuse("move or delete the open", path);
+            }
+        }
+    }
+
+    private static boolean isBelow(Path descriptor, Path root) {
+        try {
+            Path open = Files.readSymbolicLink(descriptor);
+            return open.startsWith(root) && Files.isRegularFile(open);
+        } catch (IOException e) {
+            return false; // closed meanwhile
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package concord.raft.windows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.raft.ChildJvm;
+import concord.raft.Durable;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs [OnWindows] with a file system that imitates Windows, and without Netty's native code.
+@Tag("system")
+class WindowsTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void aStandaloneMemberDoesAllThatTouchesItsFiles() throws Exception {
+        assertEquals("refused []\n", run("standalone"));
+    }
+
+    @Test
+    void aClusterWithTlsSendsASnapshotAndIsRecovered() throws Exception {
+        assertEquals("refused []\n", run("cluster"));
+    }
+
+    @Test
+    void aSecondProcessIsToldWhichHasTheDirectory() throws Exception {
+        try (Concord _ = new Durable(directory).open()) {
+            String printed = run("second");
+            String own = "(process " + ProcessHandle.current().pid() + ")";
+            assertTrue(printed.contains("is in use by another member " + own), printed);
+            assertTrue(printed.endsWith("refused [read the locked file lock]\n"), printed);
+        }
+    }
+
+    private String run(String part) throws Exception {
+        String netty = "-Dorg.apache.ratis.thirdparty.io.netty.";
+        return ChildJvm.run(
+                List.of(
+                        "-Djava.nio.file.spi.DefaultFileSystemProvider="
+                                + WindowsProvider.class.getName(),
+                        netty + "transport.noNative=true",
+                        netty + "handler.ssl.noOpenSsl=true",
+                        "--sun-misc-unsafe-memory-access=allow",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        ChildJvm.path(ChildJvm.classes()),
+                        OnWindows.class.getName(),
+                        part,
+                        directory.toString()));
+    }
+}
