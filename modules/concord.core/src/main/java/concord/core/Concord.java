@@ -29,6 +29,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /// A member of a Concord cluster inside this process. Open one, use its [#store()], close it.
@@ -48,6 +49,10 @@ public final class Concord implements AutoCloseable {
     private final Store store;
     private final Cluster cluster;
     private final List<EndpointProvider.Endpoint> endpoints = new ArrayList<>();
+
+    /// Not a monitor, which on Java 21 would keep a carrier thread from the servers that it awaits.
+    private final ReentrantLock lifecycle = new ReentrantLock();
+
     private boolean closed;
 
     private Concord(
@@ -302,38 +307,48 @@ public final class Concord implements AutoCloseable {
     ///
     /// @return the addresses that they listen on
     /// @throws ConcordException.OpenFailed if no server is installed or one cannot listen
-    public synchronized List<String> serve() {
-        for (EndpointProvider provider : EndpointProvider.linked()) {
-            try {
-                if (provider.isEnabled(settings)) {
-                    endpoints.add(provider.start(settings, this));
+    public List<String> serve() {
+        lifecycle.lock();
+        try {
+            for (EndpointProvider provider : EndpointProvider.linked()) {
+                try {
+                    if (provider.isEnabled(settings)) {
+                        endpoints.add(provider.start(settings, this));
+                    }
+                } catch (LinkageError e) {
+                    throw new ConcordException.OpenFailed(
+                            "the server cannot start, because an incompatible version of a library"
+                                    + " precedes Concord's on the class path: "
+                                    + e
+                                    + ". Put Concord's version first, or run the server in a separate"
+                                    + " process",
+                            e);
                 }
-            } catch (LinkageError e) {
-                throw new ConcordException.OpenFailed(
-                        "the server cannot start, because an incompatible version of a library"
-                                + " precedes Concord's on the class path: "
-                                + e
-                                + ". Put Concord's version first, or run the server in a separate"
-                                + " process",
-                        e);
             }
+            if (endpoints.isEmpty()) {
+                throw new ConcordException.OpenFailed(
+                        "no server is linked: add the module concord.web, and leave http.enabled on");
+            }
+            return endpoints.stream().map(EndpointProvider.Endpoint::address).toList();
+        } finally {
+            lifecycle.unlock();
         }
-        if (endpoints.isEmpty()) {
-            throw new ConcordException.OpenFailed(
-                    "no server is linked: add the module concord.web, and leave http.enabled on");
-        }
-        return endpoints.stream().map(EndpointProvider.Endpoint::address).toList();
     }
 
     /// Finishes the accepted writes and stops the member. Further calls do nothing.
     @Override
-    public synchronized void close() {
-        if (!closed) {
-            closed = true;
-            endpoints.forEach(EndpointProvider.Endpoint::close);
-            member.close();
-            observers.on(new Event.Closed(settings.get(Settings.NODE_ID)));
-            observers.close();
+    public void close() {
+        lifecycle.lock();
+        try {
+            if (!closed) {
+                closed = true;
+                endpoints.forEach(EndpointProvider.Endpoint::close);
+                member.close();
+                observers.on(new Event.Closed(settings.get(Settings.NODE_ID)));
+                observers.close();
+            }
+        } finally {
+            lifecycle.unlock();
         }
     }
 }

@@ -48,6 +48,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,7 @@ final class RaftEngine implements Engine, LogListener {
             Executors.newSingleThreadScheduledExecutor(daemon("concord-watch"));
     private int ticks;
     private volatile boolean started;
+    private final ReentrantLock closing = new ReentrantLock();
     private boolean closed;
 
     /// Nothing is served before [#start].
@@ -412,28 +414,34 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     @Override
-    public synchronized void close() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        String why = "member " + node + " is closed";
-        boolean wasServing = stopped.get() == null;
-        committer.budget().end(why);
-        if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
-            mode.leave();
-            committer.budget().drain(DRAIN_LIMIT.toNanos());
-        }
-        // An interrupt may only end the wait above: writing from an interrupted thread closes the
-        // channel, and a component left open would keep its files.
-        boolean wasInterrupted = Thread.interrupted();
+    public void close() {
+        closing.lock();
         try {
-            end(why, wasServing);
-        } finally {
-            directory.close();
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
+            if (closed) {
+                return;
             }
+            closed = true;
+            String why = "member " + node + " is closed";
+            boolean wasServing = stopped.get() == null;
+            committer.budget().end(why);
+            if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
+                mode.leave();
+                committer.budget().drain(DRAIN_LIMIT.toNanos());
+            }
+            // An interrupt may only end the wait above: writing from an interrupted thread closes
+            // the
+            // channel, and a component left open would keep its files.
+            boolean wasInterrupted = Thread.interrupted();
+            try {
+                end(why, wasServing);
+            } finally {
+                directory.close();
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        } finally {
+            closing.unlock();
         }
     }
 

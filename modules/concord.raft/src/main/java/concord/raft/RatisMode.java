@@ -8,6 +8,7 @@ import concord.raft.server.RaftMember;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.server.RaftConfiguration;
 
 /// The part of [ClusterMode] that follows a Ratis server through its elections.
@@ -17,6 +18,7 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
     private final Object leadership = new Object();
     private volatile boolean leading;
     private volatile long lastReplayed = Long.MAX_VALUE;
+    private final ReentrantLock closing = new ReentrantLock();
     private boolean isClosed;
 
     /// @param clock log time, which the leader drives
@@ -128,10 +130,15 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
     abstract void end();
 
     @Override
-    public final synchronized void close() {
-        if (!isClosed) {
-            isClosed = true;
-            end();
+    public final void close() {
+        closing.lock();
+        try {
+            if (!isClosed) {
+                isClosed = true;
+                end();
+            }
+        } finally {
+            closing.unlock();
         }
     }
 }

@@ -407,7 +407,7 @@ public final class RaftMember {
                     }
                 };
         try {
-            Thread.startVirtualThread(enter).join(OWN_END_MILLIS);
+            Thread.ofPlatform().daemon().start(enter).join(OWN_END_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
