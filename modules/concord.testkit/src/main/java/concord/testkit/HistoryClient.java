@@ -121,14 +121,11 @@ public final class HistoryClient {
             case Written written -> answer(written);
             case Deleted deleted -> answer(deleted);
             case Got(Optional<Entry> entry) -> answer(entry);
-            case Touched touched -> throw new IllegalStateException("unexpected result: " + result);
-            case Page page -> throw new IllegalStateException("unexpected result: " + result);
-            case CountedPage countedPage ->
-                    throw new IllegalStateException("unexpected result: " + result);
-            case DeletedRange deletedRange ->
-                    throw new IllegalStateException("unexpected result: " + result);
-            case TxnResult txnResult ->
-                    throw new IllegalStateException("unexpected result: " + result);
+            case Touched touched -> throw unexpected(touched);
+            case Page page -> throw unexpected(page);
+            case CountedPage countedPage -> throw unexpected(countedPage);
+            case DeletedRange deletedRange -> throw unexpected(deletedRange);
+            case TxnResult txnResult -> throw unexpected(txnResult);
         };
     }
 
@@ -159,10 +156,8 @@ public final class HistoryClient {
             case Ask.Get(String key) -> Get.of(key);
             case Ask.Put put -> operation(put);
             case Ask.Delete delete -> operation(delete);
-            case Ask.StaleGet staleGet ->
-                    throw new IllegalArgumentException("not allowed within a transaction: " + ask);
-            case Ask.Txn txn ->
-                    throw new IllegalArgumentException("not allowed within a transaction: " + ask);
+            case Ask.StaleGet staleGet -> throw notAllowed(staleGet);
+            case Ask.Txn txn -> throw notAllowed(txn);
         };
     }
 
@@ -182,5 +177,13 @@ public final class HistoryClient {
 
     private static String text(Value value) {
         return new String(value.bytes(), StandardCharsets.UTF_8);
+    }
+
+    private static IllegalStateException unexpected(Result result) {
+        return new IllegalStateException("unexpected result: " + result);
+    }
+
+    private static IllegalArgumentException notAllowed(Ask ask) {
+        return new IllegalArgumentException("not allowed within a transaction: " + ask);
     }
 }

@@ -150,16 +150,11 @@ final class BulkRoutes {
             }
             case Written written -> ok(json);
             case Touched touched -> ok(json);
-            case Got got ->
-                    throw new IllegalStateException("a bulk write has no result like " + result);
-            case Page page ->
-                    throw new IllegalStateException("a bulk write has no result like " + result);
-            case CountedPage countedPage ->
-                    throw new IllegalStateException("a bulk write has no result like " + result);
-            case DeletedRange deletedRange ->
-                    throw new IllegalStateException("a bulk write has no result like " + result);
-            case TxnResult txnResult ->
-                    throw new IllegalStateException("a bulk write has no result like " + result);
+            case Got got -> throw unexpected(got);
+            case Page page -> throw unexpected(page);
+            case CountedPage countedPage -> throw unexpected(countedPage);
+            case DeletedRange deletedRange -> throw unexpected(deletedRange);
+            case TxnResult txnResult -> throw unexpected(txnResult);
         }
     }
 
@@ -170,5 +165,9 @@ final class BulkRoutes {
     private static void notFound(JsonOutput json) {
         json.text("status", "error");
         json.text("error", "not_found");
+    }
+
+    private static IllegalStateException unexpected(Result result) {
+        return new IllegalStateException("a bulk write has no result like " + result);
     }
 }
