@@ -20,7 +20,7 @@
     </license>
   </licenses>
 
-  <!-- A new module is one line here and a pom that names its parent and its dependencies. -->
+  <!-- The libraries. The profile `everything` lists the other modules. -->
   <modules>
     <module>bom</module>
     <module>third-party</module>
@@ -39,20 +39,6 @@
     <module>modules/concord.console</module>
     <module>integrations/client-all</module>
     <module>integrations/spring-boot-starter</module>
-    <module>interop</module>
-    <module>bench</module>
-    <module>bench/remote</module>
-    <module>stress</module>
-    <module>modules/concord.cli</module>
-    <module>tests/fuzz</module>
-    <module>jlink</module>
-    <module>interop/etcd</module>
-    <module>clients</module>
-    <module>reliability/agent</module>
-    <module>reliability</module>
-    <module>examples/coordination</module>
-    <module>examples/embedded</module>
-    <module>examples/packages</module>
   </modules>
 
   <properties>
@@ -129,9 +115,15 @@
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</test.jvm>
     <!-- The same holds for the servers that they start. AotCacheIT tests the check of the cache. -->
     <test.image.jvm>-ea:concord... -XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces</test.image.jvm>
-    <!-- Slow tests have the tag `long`. -Plong runs only those. -->
+    <!-- Slow tests have the tag `long`; those that need root, Linux or other programs, `system`. -->
     <tests.groups/>
-    <tests.excluded>long</tests.excluded>
+    <tests.excluded>long | system</tests.excluded>
+    <!-- What a test prints goes to a file in target/surefire-reports or target/failsafe-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Failsafe alone would ignore -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- `true` where tests mostly wait, for members or for time: their classes run side by side. -->
     <tests.parallel>false</tests.parallel>
     <!-- The lock-free parts race for a minute or more. -->
@@ -593,15 +585,60 @@
   </build>
 
   <profiles>
-    <!-- Only the slow tests and checks: `./build verify -Plong`. -->
+    <profile>
+      <id>everything</id>
+      <activation>
+        <property>
+          <name>!libraries</name>
+        </property>
+      </activation>
+      <modules>
+        <module>modules/concord.cli</module>
+        <module>jlink</module>
+        <module>interop</module>
+        <module>interop/etcd</module>
+        <module>clients</module>
+        <module>bench</module>
+        <module>bench/remote</module>
+        <module>stress</module>
+        <module>tests/fuzz</module>
+        <module>tests/java21</module>
+        <module>reliability/agent</module>
+        <module>reliability</module>
+        <module>examples/coordination</module>
+        <module>examples/embedded</module>
+        <module>examples/packages</module>
+      </modules>
+    </profile>
+    <!-- Only what an application needs, without tests: `./build install -Dlibraries`. -->
+    <profile>
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>libraries</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- Adds the javadoc jars. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
+    </profile>
+    <!-- The tests and checks that `./build verify` leaves out: `./build verify -Plong`. -->
     <profile>
       <id>long</id>
       <properties>
-        <tests.groups>long</tests.groups>
+        <tests.groups>long | system</tests.groups>
         <tests.excluded/>
         <compiler.checks>${compiler.errorprone}</compiler.checks>
         <stress.skip>false</stress.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
@@ -627,7 +664,6 @@
         </property>
       </activation>
       <properties>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>

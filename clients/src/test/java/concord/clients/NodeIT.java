@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /// The tests in `clients/node`, which Node.js runs against the image: a browser, and what it can
 /// do.
 @Tag("long")
+@Tag("system")
 class NodeIT {
 
     private static final Path FOLDER =

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Members of the image send their spans to a collector.
 @Tag("long")
+@Tag("system")
 class TracingIT {
 
     private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `docs/grpc.md` shows for Python: the client that is generated there, and the program, which
 /// prints what stands behind its lines.
+@Tag("system")
 class PythonDocumentTest {
 
     private static final Path ROOT = Path.of(System.getProperty("concord.root"));

@@ -11,11 +11,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The audit trail of the image: written by a server, read over HTTP and by commands, and whole
 /// after the server was killed.
+@Tag("long")
 class AuditIT {
 
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.testkit.ShellExample;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the manual's command-line examples with the image. Column widths depend on the server's
 /// port, so repeated spaces are ignored.
+@Tag("long")
 class CliDocumentIT {
 
     @TempDir Path directory;

@@ -16,12 +16,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Every command of the image, as a script runs it: its success, its failure, and the exit codes.
+@Tag("long")
 class CommandsIT {
 
     @TempDir static Path directory;
@@ -220,6 +222,7 @@ class CommandsIT {
                 "'\"$1\" version > /dev/full'|1|cannot write the output: No space left on device",
                 "'d=$(mktemp -d); cd \"$d\"; rmdir \"$d\"; \"$1\" version'|0|Concord",
             })
+    @Tag("system")
     void a_shell_is_not_always_in_order(String line, int code, String said) throws Exception {
         Process shell =
                 new ProcessBuilder("sh", "-c", line, "sh", Image.CONCORD.toString())

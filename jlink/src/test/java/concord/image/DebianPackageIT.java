@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The image as a Debian package, built and checked by the scripts in `deploy/debian`.
+@Tag("system")
 class DebianPackageIT {
 
     private static final Path SCRIPTS = Image.ROOT.resolve("deploy/debian").toAbsolutePath();

@@ -33,11 +33,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Imports from a real etcd.
-@EnabledIf(value = "concord.image.Etcdctl#isInstalled", disabledReason = "needs etcd and etcdctl")
+@Tag("system")
 class EtcdImportIT {
 
     private static Server server;

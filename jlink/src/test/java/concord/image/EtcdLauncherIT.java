@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.nio.file.Files;
@@ -12,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `etcd/bin/etcd` through a symbolic link.
@@ -49,7 +48,7 @@ class EtcdLauncherIT {
     }
 
     @Test
-    @EnabledIf(value = "concord.image.Etcdctl#isInstalled", disabledReason = "needs etcdctl")
+    @Tag("system")
     void serves_etcdctl_over_mutual_tls_without_the_http_port() throws Exception {
         assertEquals(0, Image.concord(directory, "cert", "generate", "--out", ".").end().code());
         String flags =
@@ -92,9 +91,8 @@ class EtcdLauncherIT {
     }
 
     @Test
+    @Tag("system")
     void starts_from_the_variables_of_a_unit_and_notifies_systemd() throws Exception {
-        assumeTrue(System.getProperty("os.name").equals("Linux"));
-        assumeTrue(Etcdctl.onPath("python3").isPresent(), "needs python3");
         Process systemd =
                 new ProcessBuilder("python3", "-c", SYSTEMD).directory(directory.toFile()).start();
         Map<String, String> unit =

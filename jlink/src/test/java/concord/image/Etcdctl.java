@@ -3,13 +3,9 @@ package concord.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The installed `etcdctl`.
 ///
@@ -19,17 +15,6 @@ record Etcdctl(Path directory, String options) {
 
     /// The options for the files of `concord cert generate --out .`.
     static final String TLS = " --cacert ca.pem --cert client.pem --key client-key.pem";
-
-    static Optional<Path> onPath(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
-    static boolean isInstalled() {
-        return onPath("etcd").isPresent() && onPath("etcdctl").isPresent();
-    }
 
     /// Runs a command, asserts that it succeeds, and returns its output.
     String run(String command, String... inputLines) throws IOException, InterruptedException {

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The certificates of `concord cert generate` serve the members of a cluster as they are.
+@Tag("long")
 class MemberTlsIT {
 
     @TempDir Path directory;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// with the configuration, the alerts and the dashboard that are shipped.
 @Tag("long")
 @SuppressWarnings("NullAway.Init") // the cluster comes before anything else
+@Tag("system")
 class ObservabilityIT {
 
     private static final Path PAGE = Image.ROOT.resolve("docs/observability.md");

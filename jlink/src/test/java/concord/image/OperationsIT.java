@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Does what `docs/operations.md` says, on machines of its own.
+@Tag("system")
 class OperationsIT {
 
     private static final Path PAGE = Image.ROOT.resolve("docs/operations.md");

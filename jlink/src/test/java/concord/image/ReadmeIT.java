@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class ReadmeIT {
     }
 
     @Test
+    @Tag("system")
     void a_member_alone() throws Exception {
         assertTrue(alone.contains("`./concord start`"), alone);
         List<ShellExample> examples = examples(alone);
@@ -81,6 +83,7 @@ class ReadmeIT {
     }
 
     @Test
+    @Tag("long")
     void three_members_go_on_when_one_is_killed() throws Exception {
         List<Integer> ports = FreePorts.find(3);
         List<String> lines = new ArrayList<>();

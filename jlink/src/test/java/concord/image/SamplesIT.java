@@ -10,6 +10,7 @@ import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.testkit.Await;
+import concord.testkit.JavaExample;
 import concord.testkit.ShellExample;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
@@ -30,9 +31,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Builds the sample applications outside the checkout, from the published jars and poms and an
-/// empty local repository, and runs them.
+/// empty local repository, and runs them on the JDK in `JAVA21_HOME`.
 @Tag("long")
 @Timeout(600)
+@Tag("system")
 class SamplesIT {
 
     private static final String COUNTED = "\"COUNT\",\"value\":[1-9]";
@@ -60,7 +62,7 @@ class SamplesIT {
 
     @Test
     void a_plain_application_runs_on_the_module_path_and_the_class_path() throws Exception {
-        Path project = copy("examples/standalone");
+        Path project = copy("examples/standalone", "plain");
         for (ShellExample example : ShellExample.of(Image.ROOT.resolve("docs/embedding.md"))) {
             example.assertPrinted(run(example.command(), project));
         }
@@ -68,8 +70,17 @@ class SamplesIT {
     }
 
     @Test
+    void the_example_of_the_readme_prints_one_line() throws Exception {
+        Path project = copy("examples/standalone", "readme");
+        String example = JavaExample.of(Image.ROOT.resolve("README.md")).code();
+        Files.writeString(project.resolve("Hello.java"), example);
+        run("mvn -q package", project);
+        assertEquals("hello\n", run("java -cp 'target/modules/*' Hello.java", project));
+    }
+
+    @Test
     void a_quarkus_application_keeps_its_data() throws Exception {
-        Path project = copy("integrations/samples/quarkus");
+        Path project = copy("integrations/samples/quarkus", "quarkus");
         run("mvn -q package", project);
         for (int visit = 1; visit <= 2; visit++) {
             String printed = run("java -jar target/quarkus-app/quarkus-run.jar", project);
@@ -82,7 +93,7 @@ class SamplesIT {
 
     @Test
     void two_spring_boot_instances_cooperate_and_one_outlives_the_other() throws Exception {
-        Path project = copy("integrations/samples/spring-boot");
+        Path project = copy("integrations/samples/spring-boot", "spring");
         run("mvn -q package", project);
         String members = Shop.members("first", "second", "third");
         var settings = new HashMap<>(Shop.settings(project, "third", members));
@@ -183,7 +194,7 @@ class SamplesIT {
                                         repository.formatted("test", published.toUri(), "true"),
                                         ofPlugins,
                                         ofPlugins));
-        Path java = Path.of(System.getProperty("java.home"));
+        Path java = Shop.jdk21();
         return "export MAVEN_OPTS=\"-XX:TieredStopAtLevel=1 $MAVEN_OPTS\" JAVA_HOME="
                 + java
                 + "; "
@@ -197,9 +208,9 @@ class SamplesIT {
         found.forEach(it -> assertFalse(it.descriptor().isAutomatic(), it::toString));
     }
 
-    private static Path copy(String sample) throws IOException {
+    private static Path copy(String sample, String name) throws IOException {
         Path from = Image.ROOT.resolve(sample);
-        Path to = directory.resolve(from.getFileName());
+        Path to = directory.resolve(name);
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Path relative = from.relativize(file);

@@ -1,5 +1,7 @@
 package concord.image;
 
+import static java.util.Objects.requireNonNull;
+
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.net.URI;
@@ -26,6 +28,11 @@ final class Shop implements AutoCloseable {
     private Shop(Server process, int port) {
         this.process = process;
         this.port = port;
+    }
+
+    /// The JDK that the samples are built and run on.
+    static Path jdk21() {
+        return Path.of(requireNonNull(System.getenv("JAVA21_HOME"), "set JAVA21_HOME to a JDK 21"));
     }
 
     /// Returns a member list with free ports.
@@ -66,7 +73,7 @@ final class Shop implements AutoCloseable {
                                 "--concord.locks.ttl=5s"));
         settings(project, node, members)
                 .forEach((name, value) -> arguments.add("--concord." + name + "=" + value));
-        Path java = Path.of(System.getProperty("java.home"), "bin/java");
+        Path java = jdk21().resolve("bin/java");
         return new Shop(Server.run(java, project, Map.of(), arguments), port);
     }
 

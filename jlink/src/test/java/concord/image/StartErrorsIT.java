@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A failed start prints one clear message, after the log and without a stack trace.
+@Tag("long")
 class StartErrorsIT {
 
     private static final int FAILED = 1;

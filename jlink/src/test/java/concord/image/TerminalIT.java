@@ -15,11 +15,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The command line as a person sees it, in a terminal.
 @SuppressWarnings("NullAway.Init") // the screen comes before each test
+@Tag("system")
 class TerminalIT {
 
     private static final String BAR = " {2}\\[[#-]{30}\\] +\\d+ %";

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs what `docs/tls.md` shows, with the image. A server runs until the next one is started.
+@Tag("system")
 class TlsDocumentIT {
 
     private static final String START = "./concord start ";

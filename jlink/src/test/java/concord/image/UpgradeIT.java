@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three members of the last release are upgraded one by one while callers write.
 @Tag("long")
+@Tag("system")
 class UpgradeIT {
 
     /// Leaders change when the test says so. Members compare their states all the time, and one

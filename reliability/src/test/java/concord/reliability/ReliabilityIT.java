@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Runs three members under faults, and again with injected bugs that must be detected.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
 class ReliabilityIT {
     private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
 

@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The program in `docs/audit.md`, as it stands there: an auditor's, which knows only what the page
 /// says of the chain. Needs python3.
+@Tag("system")
 class AuditorTest {
 
     private static final Path DOCUMENT =

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -187,6 +188,7 @@ class FullTest {
 
     /// On a real file system of 1 MB in memory, which needs root to mount.
     @Test
+    @Tag("system")
     void aRealDiskThatIsFullLosesNothing() throws Exception {
         run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", directory.toString());
         try {

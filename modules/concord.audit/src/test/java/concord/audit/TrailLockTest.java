@@ -9,15 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class TrailLockTest {
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void a_refused_second_writer_leaves_the_trail_locked(@TempDir Path directory)
             throws IOException {
         try (var _ = TrailLock.acquire(directory)) {
@@ -31,7 +30,6 @@ class TrailLockTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void a_copy_by_the_owner_leaves_the_trail_locked(@TempDir Path directory) throws IOException {
         try (var _ = TrailLock.acquire(directory)) {
             Path file = Files.copy(directory.resolve("audit.lock"), directory.resolve("copy"));

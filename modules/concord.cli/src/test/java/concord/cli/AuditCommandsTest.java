@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -182,6 +183,7 @@ class AuditCommandsTest {
 
     /// A truncated copy must not be archived unnoticed.
     @Test
+    @Tag("system")
     void output_that_cannot_be_written_is_a_failure() throws IOException {
         try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"))) {
             assertEquals(ExitCode.FAILED, audit(full, "export"));

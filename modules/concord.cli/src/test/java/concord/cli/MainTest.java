@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -232,6 +233,7 @@ class MainTest {
     }
 
     @Test
+    @Tag("system")
     void bash_completes_commands_and_options() throws IOException, InterruptedException {
         assertEquals(ExitCode.OK, concord("completion", "bash"));
         Path script = Files.writeString(directory.resolve("completion"), out());

@@ -23,6 +23,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,15 +83,13 @@ class AuthorityTest {
         assertFalse(usage[5]);
     }
 
-    /// Where OpenSSL is installed it has to agree, by its strictest rules.
+    /// OpenSSL agrees, by its strictest rules.
     @Test
+    @Tag("system")
     void opensslTrustsTheChain(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("ca.pem"), authority.own().certificatePem());
         Files.writeString(directory.resolve("server.pem"), server.certificatePem());
         Files.writeString(directory.resolve("key.pem"), server.keyPem());
-        if (run(directory, "command -v openssl").code() != 0) {
-            return;
-        }
         for (String purpose : List.of("sslserver", "sslclient")) {
             assertEquals(
                     new Ended(0, "server.pem: OK"),

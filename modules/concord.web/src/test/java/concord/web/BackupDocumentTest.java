@@ -6,10 +6,12 @@ import concord.core.Settings;
 import concord.testkit.ShellExample;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs what `docs/backup.md` shows of HTTP.
+@Tag("system")
 class BackupDocumentTest {
 
     private static final Path DOCUMENT =

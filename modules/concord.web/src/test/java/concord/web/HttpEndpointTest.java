@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +116,7 @@ class HttpEndpointTest {
     }
 
     @Test
+    @Tag("system")
     void its_last_answers_by_http2_say_nothing_of_the_connection() throws Exception {
         var begun = new CountDownLatch(1);
         var go = new CountDownLatch(1);

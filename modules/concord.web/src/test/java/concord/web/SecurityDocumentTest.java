@@ -7,10 +7,12 @@ import concord.testkit.ShellExample;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs what `docs/security.md` shows.
+@Tag("system")
 class SecurityDocumentTest {
 
     private static final Path DOCUMENT =

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ class TlsReloadTest {
 
     /// As a user would: with curl.
     @Test
+    @Tag("system")
     void curl_trusts_the_authority_and_nobody_else() throws Exception {
         Files.writeString(directory.resolve("other.pem"), STRANGE.pem());
         KeyedCertificate app = OURS.client("app");

@@ -2,9 +2,11 @@ package concord.interop.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Needs `etcd` and `etcdctl` 3.4 on the PATH.
+@Tag("system")
 class EtcdctlIT {
 
     @Test

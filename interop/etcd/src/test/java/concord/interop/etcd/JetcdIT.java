@@ -32,12 +32,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Uses the image through jetcd. With `SERVER_PROGRAM=etcd`, the same tests run against etcd.
 @Timeout(120)
+@Tag("system")
 class JetcdIT {
 
     private static final GetOption PREFIX = GetOption.builder().isPrefix(true).build();

@@ -21,12 +21,14 @@ import java.util.List;
 import org.apache.ratis.util.AtomicFileOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// On a full disk writes fail cleanly and nothing acknowledged is lost. Uses a real 48 MB in-memory
 /// file system, which needs root to mount.
+@Tag("system")
 class FullDiskTest {
 
     private static final int DISK_MB = 48;

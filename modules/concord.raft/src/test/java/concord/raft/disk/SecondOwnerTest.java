@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class SecondOwnerTest {
     }
 
     @Test
+    @Tag("system")
     void aSecondClassLoaderIsRefusedAndTheLockStays() throws Exception {
         List<URL> urls = new ArrayList<>();
         for (String entry : CLASSES.split(File.pathSeparator, -1)) {
@@ -90,6 +92,7 @@ class SecondOwnerTest {
 
     /// For processes in other containers, which cannot see the owner.
     @Test
+    @Tag("system")
     void aMemberLocksAgainAfterACopy() throws IOException {
         try (Concord _ = new Durable(directory).open()) {
             Files.copy(directory.resolve("lock"), copy.resolve("lock"));
@@ -99,6 +102,7 @@ class SecondOwnerTest {
 
     /// Its parent never collects it, as in a container without an init process.
     @Test
+    @Tag("system")
     void aKilledOwnerThatStaysAZombieLocksNobodyOut() throws IOException {
         Process parent = start(directory, "sh", "-c", "\"$@\" & exec sleep 60", "sh");
         try {

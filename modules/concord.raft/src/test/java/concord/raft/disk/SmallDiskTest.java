@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A disk that is much larger than the data and much smaller than `snapshot.log-bytes`: old log
 /// does not fill it. On a file system in memory, which needs root to mount.
+@Tag("system")
 class SmallDiskTest {
 
     @TempDir Path mountPoint;

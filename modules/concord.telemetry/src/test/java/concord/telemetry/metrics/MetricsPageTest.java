@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The page as Prometheus sees it.
@@ -143,6 +144,7 @@ class MetricsPageTest {
     }
 
     @Test
+    @Tag("system")
     void promtool_finds_nothing() throws Exception {
         try (Concord concord = Concord.inMemory(SILENT, List.of(metrics), Surroundings.REAL);
                 MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
