@@ -11,7 +11,7 @@
 
   <artifactId>concord-image</artifactId>
   <name>Concord image</name>
-  <description>The jlink image with its launcher and AOT caches, and the tests that span all modules</description>
+  <description>The jlink image with its launcher and AOT cache, and the tests that span all modules</description>
 
   <properties>
     <java.release>${build.release}</java.release>
@@ -24,7 +24,7 @@
 
     <!-- The root modules: the program, its service providers and the SLF4J backend. -->
     <image.modules>concord.cli,concord.raft,concord.web,concord.telemetry,concord.audit,concord.multicast,concord.console,concord.etcd,org.slf4j.jul</image.modules>
-    <image.archive>${project.build.directory}/concord-${project.version}.tar.gz</image.archive>
+    <image.archive/>
 
     <!-- Not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -152,9 +152,6 @@
               <arguments>
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${image.modules}</argument>
-                <argument>${project.build.directory}/modules</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>${project.build.directory}/image</argument>
                 <argument>${image.archive}</argument>
               </arguments>
               <environmentVariables>
@@ -190,15 +187,16 @@
   </build>
 
   <profiles>
+    <!-- `-Darchive` also packs the image. -->
     <profile>
-      <id>quick</id>
+      <id>archive</id>
       <activation>
         <property>
-          <name>quick</name>
+          <name>archive</name>
         </property>
       </activation>
       <properties>
-        <image.archive/>
+        <image.archive>${project.build.directory}/concord-${project.version}.tar.gz</image.archive>
       </properties>
     </profile>
   </profiles>

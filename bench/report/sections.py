@@ -2,8 +2,6 @@
 import collections
 import json
 import math
-import pathlib
-import re
 
 from environment import etcd as etcd_version, jar
 from page import count, micros, millis, plot, rate, ratio, table
@@ -198,20 +196,13 @@ def watchers(run):
             "for warm-up.")
 
 
-@section(image=True)
+@section()
 def footprint(run):
-    keys, starts = run.size(1_000_000), 2 * run.rounds - 1
+    keys = run.size(1_000_000)
     restart = run("run", "restart", keys)
-    median = re.search(r"median of .* cache (.*), without (.*);", run("startup", starts).text)
-    files = [file for file in pathlib.Path("jlink/target/image").rglob("*") if file.is_file()]
-    caches = [file for file in files if file.suffix == ".aot"]
     rows = [
         ["heap per entry, without history", f"{run('run', 'memory').median('bytes_each'):.0f} bytes"],
         *([f"`Concord.open` with {count(keys)} keys, from the {source}",
            millis(restart.median("open_ms", **{"from": source}))] for source in ("log", "snapshot")),
-        ["server start to the first acknowledged put, and resident memory", median[1]],
-        ["the same without the AOT cache", median[2]],
-        *([label, f"{sum(file.stat().st_size for file in each) / 1e6:.0f} MB"]
-          for label, each in (("image on disk", files), ("AOT caches within it", caches))),
     ]
-    return f"{table(['Measure', 'Result'], rows)}\n\nServer starts: median of {starts}. The others: one run."
+    return f"{table(['Measure', 'Result'], rows)}\n\nOne run."

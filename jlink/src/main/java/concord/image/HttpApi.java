@@ -53,11 +53,6 @@ final class HttpApi implements AutoCloseable {
         return send(request("kv/" + key).DELETE());
     }
 
-    /// Calls a method of etcd's JSON gateway.
-    Answer etcd(String method, String json) {
-        return send(request("/v3/" + method).POST(BodyPublishers.ofString(json)));
-    }
-
     Answer health() {
         return send(request("health").GET());
     }

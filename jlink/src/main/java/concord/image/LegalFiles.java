@@ -1,14 +1,13 @@
 package concord.image;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
 import concord.core.Concord;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +29,8 @@ public final class LegalFiles {
             Software in this image
 
             Concord is licensed under Apache-2.0. That text is in ../LICENSE, and also applies to
-            every library marked Apache-2.0 below. Other licence texts and notices are in the folders
-            beside this file, one for each module. An indented library is contained, whole or in
+            every library marked Apache-2.0 below. Other licence texts and notices are in the folder
+            libraries, one file for each jar. An indented library is contained, whole or in
             part, in the one above it. sbom.cdx.json has the same list in CycloneDX.
 
             Concord modifies Apache Ratis; the modified classes are in third-party/ratis of its sources.
@@ -41,6 +40,7 @@ public final class LegalFiles {
 
     private final Licences licences;
     private final Path repository;
+    private final Map<String, Path> written = new HashMap<>();
 
     private LegalFiles(Licences licences, Path repository) {
         this.licences = licences;
@@ -72,7 +72,7 @@ public final class LegalFiles {
         for (var module : modules.entrySet()) {
             list.append('\n').append(module.getKey()).append('\n');
             list.append(lines(module.getValue()));
-            copyTexts(module.getValue(), legal.resolve(module.getKey()));
+            copyTexts(module.getValue(), Files.createDirectories(legal.resolve("libraries")));
         }
         Files.writeString(legal.resolve("README"), list);
         String sbom = new Sbom(licences).json(Concord.version(), modules.values());
@@ -87,23 +87,26 @@ public final class LegalFiles {
     }
 
     /// Texts come from the original jars: unpacked into one folder, they overwrite each other.
-    private void copyTexts(Library library, Path module) throws IOException {
+    private void copyTexts(Library library, Path folder) throws IOException {
         if (library.group().equals("dev.concord")) {
             for (Library unpacked : library.contents()) {
-                copyTexts(unpacked, module);
+                copyTexts(unpacked, folder);
             }
             return;
         }
-        Path folder = module.resolve(library.artifact());
+        StringBuilder texts = new StringBuilder();
         try (FileSystem jar = FileSystems.newFileSystem(jar(library));
                 Stream<Path> files = Files.walk(jar.getPath("/"))) {
-            for (Path file : files.filter(LegalFiles::isLegalText).toList()) {
-                copy(file, folder);
+            for (Path file : files.filter(LegalFiles::isLegalText).sorted().toList()) {
+                texts.append(section(file));
             }
         }
         Optional<Path> kept = licences.text(library);
         if (kept.isPresent()) {
-            copy(kept.get(), folder);
+            texts.append(section(kept.get()));
+        }
+        if (!texts.isEmpty()) {
+            writeOnce(texts.toString(), folder.resolve(library.artifact() + ".txt"));
         }
     }
 
@@ -117,9 +120,19 @@ public final class LegalFiles {
         return LEGAL_TEXT.matcher(file.toString()).matches() && Files.isRegularFile(file);
     }
 
-    /// Files of the same name are joined.
-    private static void copy(Path file, Path folder) throws IOException {
-        Path target = Files.createDirectories(folder).resolve(file.getFileName().toString());
-        Files.write(target, Files.readAllBytes(file), CREATE, APPEND);
+    /// ISO 8859-1 keeps the bytes of any encoding.
+    private static String section(Path file) throws IOException {
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        return "==> %s <==\n\n%s\n".formatted(file.getFileName(), text);
+    }
+
+    /// A text that has been written already becomes a link, as jlink does it for the JDK.
+    private void writeOnce(String text, Path file) throws IOException {
+        Path first = written.computeIfAbsent(text, _ -> file);
+        if (first.equals(file)) {
+            Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+        } else if (!Files.exists(file)) {
+            Files.createSymbolicLink(file, first.getFileName());
+        }
     }
 }

@@ -140,6 +140,14 @@ final class Server implements AutoCloseable {
         return new End(process.exitValue(), out.join(), err.join());
     }
 
+    /// Waits for the process to exit, and throws unless its code is 0.
+    void succeed() {
+        End end = end();
+        if (end.code() != 0) {
+            throw new IllegalStateException("process " + process.pid() + " failed: " + end);
+        }
+    }
+
     @Override
     public void close() {
         process.destroyForcibly();

@@ -1,118 +1,168 @@
 package concord.image;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// Measures the time from process start to the first acknowledged PUT and the resident memory at
-/// that point, alternately with and without the AOT cache. Also reports the image size.
+/// Prints the table of `docs/deployment.md`: sizes of images, and the median times to start a
+/// server, a command and a cluster. The images take turns, and one with an AOT cache also runs
+/// without it.
 ///
 /// ```
-/// java -m concord.image/concord.image.StartupTimes IMAGE ROUNDS
+/// java -m concord.image/concord.image.StartupTimes ROUNDS NAME=IMAGE...
 /// ```
 public final class StartupTimes {
 
-    private enum Cache {
-        WITH(""),
-        WITHOUT("-XX:AOTMode=off");
-
-        private final String options;
-
-        Cache(String options) {
-            this.options = options;
+    private record Candidate(String name, Path image, long bytes, String options) {
+        Server run(Path directory, String... arguments) {
+            return Server.run(
+                    image.resolve("bin/concord"),
+                    directory,
+                    Map.of("CONCORD_JAVA_OPTS", options),
+                    List.of(arguments));
         }
     }
 
-    private record Trial(double millis, double residentMegabytes) {}
+    private record Trial(
+            long serverNanos, long residentBytes, long commandNanos, long clusterNanos) {}
 
     private StartupTimes() {}
 
-    /// Prints a line for each round, then the medians.
+    /// Measures and prints.
     public static void main(String[] arguments) throws IOException {
-        Path image = Path.of(arguments[0]);
-        int rounds = Integer.parseInt(arguments[1]);
-        List<Trial> with = new ArrayList<>();
-        List<Trial> without = new ArrayList<>();
-        trial(image, Cache.WITH); // the client's own first time, and the disk's
-        for (int round = 1; round <= rounds; round++) {
-            with.add(trial(image, Cache.WITH));
-            without.add(trial(image, Cache.WITHOUT));
-            System.out.printf(
-                    "round %d: with cache %s, without %s%n",
-                    round, text(with.getLast()), text(without.getLast()));
+        Map<Candidate, List<Trial>> trials = new LinkedHashMap<>();
+        for (String argument : List.of(arguments).subList(1, arguments.length)) {
+            String[] named = argument.split("=", 2);
+            candidates(named[0], Path.of(named[1]).toRealPath())
+                    .forEach(candidate -> trials.put(candidate, new ArrayList<>()));
         }
-        Trial a = median(with);
-        Trial b = median(without);
-        System.out.printf(
-                "median of %d: with cache %s, without %s; ratio of the times %.2f%n",
-                rounds, text(a), text(b), a.millis() / b.millis());
-        Path cache = image.resolve("lib/concord.aot");
-        double cacheMegabytes = Files.exists(cache) ? Files.size(cache) / 1e6 : 0;
-        System.out.printf(
-                "image %.1f MB, and the cache %.1f MB%n",
-                size(image) / 1e6 - cacheMegabytes, cacheMegabytes);
-    }
-
-    private static Trial trial(Path image, Cache cache) throws IOException {
-        long start = System.nanoTime();
-        try (Scratch scratch = Scratch.make();
-                Server server =
-                        Server.run(
-                                image.resolve("bin/concord"),
-                                scratch.path(),
-                                Map.of("CONCORD_JAVA_OPTS", cache.options),
-                                List.of("start", "--http-port", "0"))) {
-            double millis;
-            try (HttpApi api = new HttpApi(server.address())) {
-                HttpApi.Answer answer = api.put("first", "1");
-                millis = (System.nanoTime() - start) / 1e6;
-                if (answer.status() != 200) {
-                    throw new IllegalStateException(answer.toString());
-                }
+        trial(trials.keySet().iterator().next()); // warms up this process
+        for (int round = 0; round < Integer.parseInt(arguments[0]); round++) {
+            for (var candidate : trials.entrySet()) {
+                candidate.getValue().add(trial(candidate.getKey()));
             }
-            Trial trial = new Trial(millis, residentMegabytes(server.pid()));
-            server.terminate().end();
-            return trial;
+        }
+        System.out.println("| Image | Size | Server | Its memory | `concord put` | Cluster |");
+        System.out.println("|---|--:|--:|--:|--:|--:|");
+        trials.forEach((candidate, each) ->
+                System.out.printf(
+                        "| %s | %.1f MB | %.0f ms | %.0f MB | %.0f ms | %.0f ms |%n",
+                        candidate.name(),
+                        candidate.bytes() / 1e6,
+                        median(each, Trial::serverNanos) / 1e6,
+                        median(each, Trial::residentBytes) / 1e6,
+                        median(each, Trial::commandNanos) / 1e6,
+                        median(each, Trial::clusterNanos) / 1e6));
+    }
+
+    private static List<Candidate> candidates(String name, Path image) throws IOException {
+        long bytes = size(image);
+        long caches = 0;
+        try (var files = Files.newDirectoryStream(image.resolve("lib"), "*.aot")) {
+            for (Path cache : files) {
+                caches += Files.size(cache);
+            }
+        }
+        Candidate whole = new Candidate(name, image, bytes, "");
+        Candidate bare =
+                new Candidate(name + ", no cache", image, bytes - caches, "-XX:AOTMode=off");
+        return caches == 0 ? List.of(whole) : List.of(whole, bare);
+    }
+
+    private static Trial trial(Candidate candidate) throws IOException {
+        try (Scratch scratch = Scratch.make()) {
+            long start = System.nanoTime();
+            try (Server server = candidate.run(scratch.path(), "start", "--http-port=0")) {
+                put(server);
+                long serverNanos = System.nanoTime() - start;
+                long residentBytes = residentBytes(server.pid());
+                String endpoint = "--endpoint=" + server.address();
+                start = System.nanoTime();
+                candidate.run(scratch.path(), "put", "second", "2", endpoint).succeed();
+                long commandNanos = System.nanoTime() - start;
+                server.terminate().succeed();
+                return new Trial(
+                        serverNanos, residentBytes, commandNanos, cluster(candidate, scratch));
+            }
         }
     }
 
-    private static double residentMegabytes(long pid) throws IOException {
+    private static long cluster(Candidate candidate, Scratch scratch) throws IOException {
+        List<Integer> ports = freePorts();
+        String all = "n0@127.0.0.1:%d,n1@127.0.0.1:%d,n2@127.0.0.1:%d".formatted(ports.toArray());
+        List<Server> members = new ArrayList<>();
+        long start = System.nanoTime();
+        try {
+            for (int i = 0; i < ports.size(); i++) {
+                members.add(
+                        candidate.run(
+                                scratch.path(),
+                                "start",
+                                "--http-port=0",
+                                "--node-id=n" + i,
+                                "--data-dir=data" + i,
+                                "--raft-port=" + ports.get(i),
+                                "--limits-operation-timeout=25s",
+                                "--cluster-members=" + all));
+            }
+            put(members.getFirst());
+            return System.nanoTime() - start;
+        } finally {
+            members.forEach(member -> member.kill().end());
+        }
+    }
+
+    private static List<Integer> freePorts() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (var one = new ServerSocket(0, 1, loopback);
+                var two = new ServerSocket(0, 1, loopback);
+                var three = new ServerSocket(0, 1, loopback)) {
+            return List.of(one.getLocalPort(), two.getLocalPort(), three.getLocalPort());
+        }
+    }
+
+    private static void put(Server server) {
+        try (HttpApi api = new HttpApi(server.address())) {
+            HttpApi.Answer answer = api.put("first", "1");
+            if (answer.status() != 200) {
+                throw new IllegalStateException(answer.toString());
+            }
+        }
+    }
+
+    private static long residentBytes(long pid) throws IOException {
         Process ps = new ProcessBuilder("ps", "-o", "rss=", "-p", Long.toString(pid)).start();
         try (var kibibytes = ps.inputReader(StandardCharsets.US_ASCII)) {
-            return Long.parseLong(String.valueOf(kibibytes.readLine()).strip()) * 1024 / 1e6;
+            return Long.parseLong(String.valueOf(kibibytes.readLine()).strip()) * 1024;
         }
     }
 
-    private static Trial median(List<Trial> trials) {
-        return new Trial(
-                trials.stream().mapToDouble(Trial::millis).sorted().toArray()[trials.size() / 2],
-                trials.stream()
-                        .mapToDouble(Trial::residentMegabytes)
-                        .sorted()
-                        .toArray()[trials.size() / 2]);
+    private static long median(List<Trial> trials, ToLongFunction<Trial> measure) {
+        return trials.stream().mapToLong(measure).sorted().toArray()[trials.size() / 2];
     }
 
-    private static String text(Trial trial) {
-        return "%.0f ms, %.0f MB".formatted(trial.millis(), trial.residentMegabytes());
-    }
-
-    private static long size(Path image) throws IOException {
-        try (Stream<Path> files = Files.walk(image)) {
-            return files.filter(Files::isRegularFile).mapToLong(StartupTimes::sizeOf).sum();
+    /// The bytes of all files, links and directories in a folder.
+    static long size(Path folder) throws IOException {
+        long bytes = 0;
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path path : paths.toList()) {
+                bytes +=
+                        Files.readAttributes(
+                                        path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                                .size();
+            }
         }
-    }
-
-    private static long sizeOf(Path file) {
-        try {
-            return Files.size(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return bytes;
     }
 }

@@ -72,6 +72,20 @@ class AotCacheIT {
     }
 
     @Test
+    void aCommandFindsItsClassesInTheSameCache() throws IOException {
+        Path jvmLog = directory.resolve("jvm.log");
+        try (Server server = Image.start(directory)) {
+            Server.run(
+                            copy.resolve("bin/concord"),
+                            directory,
+                            Map.of("CONCORD_JAVA_OPTS", "-Xlog:class+load:file=" + jvmLog),
+                            List.of("put", "k", "1", "--endpoint=" + server.address()))
+                    .succeed();
+        }
+        assertTrue(Files.readString(jvmLog).contains("NettyClientHandler source: shared objects"));
+    }
+
+    @Test
     void the_cache_is_used_with_another_heap_and_another_collector() throws IOException {
         assertTrue(startsAndSaysNothing("-Xmx300m -XX:+UseParallelGC"));
     }

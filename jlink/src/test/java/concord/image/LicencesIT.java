@@ -59,13 +59,7 @@ class LicencesIT {
     }
 
     private static String texts(String jar) throws IOException {
-        StringBuilder texts = new StringBuilder();
-        try (Stream<Path> files = Files.find(LEGAL, 3, (_, it) -> it.isRegularFile())) {
-            for (Path file : files.filter(it -> it.resolveSibling("").endsWith(jar)).toList()) {
-                texts.append(Files.readString(file));
-            }
-        }
-        return texts.toString().replaceAll("\\s+", " ");
+        return Files.readString(LEGAL.resolve("libraries/" + jar + ".txt")).replaceAll("\\s+", " ");
     }
 
     @Test
