@@ -5,6 +5,9 @@ import concord.core.ConcordException;
 import concord.web.grpc.wire.Call;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class Responses implements AutoCloseable {
 
     private final Call call;
+
+    /// Not a monitor: on Java 21 each open stream would occupy a carrier thread while it waits.
+    private final Lock lock = new ReentrantLock();
+
+    private final Condition changed = lock.newCondition();
     private @Nullable Message pending;
     private @Nullable RuntimeException failure;
     private boolean ended;
@@ -38,36 +46,46 @@ final class Responses implements AutoCloseable {
         return responses;
     }
 
-    private synchronized void offer(Message message) {
-        call.check();
-        pending = message;
-        notifyAll();
-        awaitWhile(() -> pending != null);
-        if (writer != null && Thread.currentThread().isInterrupted()) {
-            writer.interrupt(); // the client is too slow, and others need the memory
+    private void offer(Message message) {
+        lock.lock();
+        try {
+            call.check();
+            pending = message;
+            changed.signalAll();
+            awaitWhile(() -> pending != null);
+            if (writer != null && Thread.currentThread().isInterrupted()) {
+                writer.interrupt(); // the client is too slow, and others need the memory
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     /// Waits for the next response, which tells that the last one is written; empty at the end.
     /// Throws the method's failure.
-    synchronized Optional<Message> next() {
-        if (writer != null) {
-            writer = null;
-            pending = null;
-            notifyAll();
+    Optional<Message> next() {
+        lock.lock();
+        try {
+            if (writer != null) {
+                writer = null;
+                pending = null;
+                changed.signalAll();
+            }
+            awaitWhile(() -> pending == null);
+            if (pending == null && failure != null) {
+                throw failure;
+            }
+            writer = Thread.currentThread();
+            return Optional.ofNullable(pending);
+        } finally {
+            lock.unlock();
         }
-        awaitWhile(() -> pending == null);
-        if (pending == null && failure != null) {
-            throw failure;
-        }
-        writer = Thread.currentThread();
-        return Optional.ofNullable(pending);
     }
 
-    private synchronized void awaitWhile(BooleanSupplier condition) {
+    private void awaitWhile(BooleanSupplier condition) {
         try {
             while (!ended && condition.getAsBoolean()) {
-                wait();
+                changed.await();
             }
         } catch (InterruptedException e) {
             close();
@@ -75,20 +93,32 @@ final class Responses implements AutoCloseable {
         }
     }
 
-    private synchronized void end(@Nullable RuntimeException cause) {
-        if (!ended) {
-            ended = true;
-            failure = cause;
-            notifyAll();
+    private void end(@Nullable RuntimeException cause) {
+        lock.lock();
+        try {
+            if (!ended) {
+                ended = true;
+                failure = cause;
+                changed.signalAll();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     @Override
-    public synchronized void close() {
-        if (Thread.currentThread().equals(writer)) {
-            writer = null;
+    public void close() {
+        lock.lock();
+        try {
+            if (Thread.currentThread().equals(writer)) {
+                writer = null;
+            }
+            end(
+                    new ConcordException.Unavailable(
+                            "the server is shutting down; use another member"));
+            call.cancel();
+        } finally {
+            lock.unlock();
         }
-        end(new ConcordException.Unavailable("the server is shutting down; use another member"));
-        call.cancel();
     }
 }
