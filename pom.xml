@@ -148,21 +148,6 @@
         the repackaged ones. The exclusions come before Helidon's BOM, because the first one wins.
       -->
       <dependency>
-        <groupId>io.helidon.grpc</groupId>
-        <artifactId>helidon-grpc-core</artifactId>
-        <version>${helidon.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>io.grpc</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.google.protobuf</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>io.helidon.webserver</groupId>
         <artifactId>helidon-webserver-grpc</artifactId>
         <version>${helidon.version}</version>
@@ -175,19 +160,9 @@
             <groupId>com.google.protobuf</groupId>
             <artifactId>*</artifactId>
           </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.helidon.webclient</groupId>
-        <artifactId>helidon-webclient-grpc</artifactId>
-        <version>${helidon.version}</version>
-        <exclusions>
+          <!-- Annotations for Helidon's own build. -->
           <exclusion>
-            <groupId>io.grpc</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.google.protobuf</groupId>
+            <groupId>io.helidon.config.metadata</groupId>
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>

@@ -50,6 +50,10 @@
     </dependency>
     <dependency>
       <groupId>io.helidon.webserver</groupId>
+      <artifactId>helidon-webserver-grpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.helidon.webserver</groupId>
       <artifactId>helidon-webserver-http2</artifactId>
     </dependency>
     <dependency>

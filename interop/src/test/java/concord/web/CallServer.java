@@ -9,6 +9,7 @@ import concord.proto.v1.Entry;
 import concord.proto.v1.PutRequest;
 import concord.proto.v1.Value;
 import concord.web.grpc.wire.Method;
+import concord.web.grpc.wire.MethodTable;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -20,6 +21,7 @@ import io.grpc.stub.MetadataUtils;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.function.Executable;
 
@@ -46,12 +48,16 @@ final class CallServer implements AutoCloseable {
     }
 
     CallServer(Settings settings, List<Method<?, ?>> calls) {
+        this(settings, _ -> new MethodTable(calls, List.of()));
+    }
+
+    CallServer(Settings settings, Function<Concord, MethodTable> calls) {
         concord = Concord.inMemory(anyPort(settings));
         endpoint =
                 HttpEndpoint.start(
                         concord.settings(),
                         List.of(),
-                        calls,
+                        calls.apply(concord),
                         concord.requests(),
                         HttpEndpoint.PATIENCE);
         channel = channel();

@@ -9,8 +9,8 @@ import concord.testkit.Await;
 import concord.web.grpc.wire.Method;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,9 +32,11 @@ class CancelledCallsTest {
                                     Method.Patience.ENDLESS,
                                     (call, _, answers) -> {
                                         answers.accept(RangeResponse.getDefaultInstance());
-                                        while (true) {
-                                            call.pause(Duration.ofHours(1));
-                                        }
+
+                                        var ended = new CompletableFuture<Void>();
+                                        call.whenEnded(() -> ended.complete(null));
+                                        ended.join();
+                                        call.check();
                                     })));
 
     @AfterEach

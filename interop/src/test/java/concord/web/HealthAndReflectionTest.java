@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import concord.core.Settings;
+import concord.testkit.Await;
 import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -18,6 +21,8 @@ import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.ClientCalls;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +57,41 @@ class HealthAndReflectionTest {
         Received<HealthCheckRequest, HealthCheckResponse> unknown = Received.all();
         HealthGrpc.newStub(server.client()).watch(health("other"), unknown);
         assertEquals(ServingStatus.SERVICE_UNKNOWN, unknown.next().getStatus());
+    }
+
+    @Test
+    void idleWatchesGiveWayToANewCall() throws Exception {
+        Settings roomFor32 =
+                Settings.builder()
+                        .set(Settings.VALUE_MAX_BYTES, 1_000L)
+                        .set(HttpEndpointProvider.REQUESTS_MAX_BYTES, 1L << 20)
+                        .set(HttpEndpointProvider.PORT, 0)
+                        .build();
+        Duration never = Duration.ofDays(1);
+        var patience =
+                new HttpEndpoint.Patience(never, never, never, never, Duration.ofMillis(100));
+        try (HttpEndpoint endpoint = HttpEndpoint.start(roomFor32, server.concord(), patience)) {
+            ManagedChannel channel = CallServer.builder(endpoint.address()).usePlaintext().build();
+            List<Received<HealthCheckRequest, HealthCheckResponse>> watches = new ArrayList<>();
+            while (watches.size() < 32) {
+                watches.add(Received.all());
+                HealthGrpc.newStub(channel).watch(health(""), watches.getLast());
+                watches.getLast().next();
+            }
+            Await.until("a check finds room", () -> isChecked(channel));
+            assertEquals(Status.Code.UNAVAILABLE, watches.getFirst().status().getCode());
+            channel.shutdownNow();
+            Await.until("the watches end", () -> endpoint.heldBytes() == 0);
+        }
+    }
+
+    private static boolean isChecked(ManagedChannel channel) {
+        try {
+            return HealthGrpc.newBlockingStub(channel).check(health("")) != null;
+        } catch (StatusRuntimeException e) {
+            assertEquals(Status.Code.RESOURCE_EXHAUSTED, e.getStatus().getCode());
+            return false;
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import concord.proto.v1.PutRequest;
 import concord.proto.v1.PutResponse;
 import concord.testkit.Await;
 import concord.web.grpc.wire.Method;
+import concord.web.grpc.wire.MethodTable;
 import concord.web.http.Answer;
 import concord.web.http.Route;
 import java.io.IOException;
@@ -44,10 +45,12 @@ class LateMessagesTest {
                                         return Answer.ok(data -> data.number("bytes", length));
                                     }),
                             Route.post("/unread", _ -> Answer.ok(data -> data.flag("done", true)))),
-                    List.of(
-                            Method.single(
-                                    KvGrpc.getPutMethod(),
-                                    (_, _) -> PutResponse.getDefaultInstance())),
+                    new MethodTable(
+                            List.of(
+                                    Method.single(
+                                            KvGrpc.getPutMethod(),
+                                            (_, _) -> PutResponse.getDefaultInstance())),
+                            List.of()),
                     concord.requests(),
                     new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN));
 

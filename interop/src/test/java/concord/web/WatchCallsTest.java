@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Put;
+import concord.core.Settings;
 import concord.core.Value;
 import concord.proto.v1.BatchPutRequest;
 import concord.proto.v1.CompactRequest;
@@ -90,7 +91,9 @@ class WatchCallsTest {
     void one_watch_too_many_is_refused() throws Exception {
         try (Concord member = Concord.inMemory();
                 CallServer few =
-                        new CallServer(GrpcServices.methods(member, Duration.ofSeconds(10), 1))) {
+                        new CallServer(
+                                Settings.defaults(),
+                                _ -> GrpcServices.methods(member, Duration.ofSeconds(10), 1))) {
             Received<WatchRequest, WatchResponse> first = Received.all();
             WatchGrpc.newStub(few.client()).watch(prefix("a").build(), first);
             first.next();

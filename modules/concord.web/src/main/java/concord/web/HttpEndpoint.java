@@ -8,6 +8,7 @@ import concord.core.spi.RequestObserver;
 import concord.web.grpc.GrpcServices;
 import concord.web.grpc.wire.GrpcConnections;
 import concord.web.grpc.wire.Method;
+import concord.web.grpc.wire.MethodTable;
 import concord.web.http.ConnectionLimiter;
 import concord.web.http.LingeringHttp1;
 import concord.web.http.MemoryBudget;
@@ -123,8 +124,7 @@ public final class HttpEndpoint implements Endpoint {
         var served =
                 new Served(
                         Stream.concat(routes.stream(), Api.operatorRoutes(concord)).toList(),
-                        Stream.concat(calls.stream(), GrpcServices.health(concord).stream())
-                                .toList(),
+                        GrpcServices.withHealth(concord, calls),
                         concord.requests(),
                         concord::heldBytes);
         return start(settings, address, tls, served, PATIENCE);
@@ -135,7 +135,7 @@ public final class HttpEndpoint implements Endpoint {
     /// @param storeBytes the memory of the store, which connections cannot use
     private record Served(
             List<Route> routes,
-            List<Method<?, ?>> calls,
+            MethodTable calls,
             RequestObserver observer,
             LongSupplier storeBytes) {}
 
@@ -157,7 +157,12 @@ public final class HttpEndpoint implements Endpoint {
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
     static HttpEndpoint start(Settings settings, List<Route> table, Patience patience) {
-        return start(settings, table, List.of(), RequestObserver.NONE, patience);
+        return start(
+                settings,
+                table,
+                new MethodTable(List.of(), List.of()),
+                RequestObserver.NONE,
+                patience);
     }
 
     /// Starts to serve these routes and these calls.
@@ -166,7 +171,7 @@ public final class HttpEndpoint implements Endpoint {
     static HttpEndpoint start(
             Settings settings,
             List<Route> table,
-            List<Method<?, ?>> calls,
+            MethodTable calls,
             RequestObserver observer,
             Patience patience) {
         return start(

@@ -1,41 +1,24 @@
 package concord.web.grpc;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import concord.core.Concord;
-import concord.proto.v1.AuthProto;
-import concord.proto.v1.BackupProto;
-import concord.proto.v1.ClusterProto;
-import concord.proto.v1.IndexProto;
-import concord.proto.v1.KvProto;
-import concord.proto.v1.LeaseProto;
-import concord.proto.v1.QueryProto;
-import concord.proto.v1.WatchProto;
+import concord.core.ConcordException;
+import concord.web.grpc.wire.HelidonService;
 import concord.web.grpc.wire.Method;
+import concord.web.grpc.wire.MethodTable;
 import concord.web.http.ConnectionLimiter;
-import io.grpc.health.v1.HealthProto;
-import io.grpc.reflection.v1.ServerReflectionProto;
+import concord.web.spi.GrpcServiceProvider;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Assembles the methods of all gRPC services.
+/// Assembles the gRPC services of a port.
 public final class GrpcServices {
-
-    private static final List<FileDescriptor> FILES =
-            List.of(
-                    KvProto.getDescriptor(),
-                    QueryProto.getDescriptor(),
-                    IndexProto.getDescriptor(),
-                    WatchProto.getDescriptor(),
-                    LeaseProto.getDescriptor(),
-                    ClusterProto.getDescriptor(),
-                    AuthProto.getDescriptor(),
-                    BackupProto.getDescriptor(),
-                    HealthProto.getDescriptor(),
-                    ServerReflectionProto.getDescriptor());
 
     /// The idle time before a watch sends a progress message. It is shorter than the history
     /// retention, so a disconnected watch can resume.
@@ -47,41 +30,66 @@ public final class GrpcServices {
 
     private GrpcServices() {}
 
-    /// Returns the health service alone, for another listener.
-    public static List<Method<?, ?>> health(Concord concord) {
-        return new HealthService(concord, Set.of()).methods();
+    /// Returns the methods of another protocol, together with the health service.
+    public static MethodTable withHealth(Concord concord, List<Method<?, ?>> methods) {
+        return new MethodTable(
+                methods, List.of(HelidonService.open(new HealthService(concord, List::of))));
     }
 
-    /// Returns the methods of all services for a member.
-    public static List<Method<?, ?>> methods(Concord concord) {
-        return methods(concord, QUIET, WATCHES_MAX);
+    /// Returns all services of a member, with those that the application provides.
+    ///
+    /// @throws ConcordException.OpenFailed if one of those cannot be served
+    public static MethodTable methods(Concord concord) {
+        return methods(concord, ServiceLoader.load(GrpcServiceProvider.class));
+    }
+
+    /// Returns the methods, with the services of these providers.
+    public static MethodTable methods(Concord concord, Iterable<GrpcServiceProvider> providers) {
+        return methods(concord, QUIET, WATCHES_MAX, providers);
     }
 
     /// Returns the methods, with a custom watch progress interval.
-    public static List<Method<?, ?>> methods(Concord concord, Duration quiet) {
+    public static MethodTable methods(Concord concord, Duration quiet) {
         return methods(concord, quiet, WATCHES_MAX);
     }
 
     /// Returns the methods, with a custom watch progress interval and watch limit.
-    public static List<Method<?, ?>> methods(Concord concord, Duration quiet, int watchesMax) {
+    public static MethodTable methods(Concord concord, Duration quiet, int watchesMax) {
+        return methods(concord, quiet, watchesMax, List.of());
+    }
+
+    private static MethodTable methods(
+            Concord concord,
+            Duration quiet,
+            int watchesMax,
+            Iterable<GrpcServiceProvider> providers) {
+        CompletableFuture<?> helidon = MethodTable.preload();
         Members members = new Members(concord);
-        var names =
-                FILES.stream()
-                        .flatMap(file -> file.getServices().stream())
-                        .map(ServiceDescriptor::getFullName)
-                        .collect(Collectors.toSet());
-        return Stream.of(
-                        new KvService(members).methods(),
-                        new QueryService(members).methods(),
-                        new IndexService(members).methods(),
-                        new WatchService(members, quiet, watchesMax).methods(),
-                        new LeaseService(members).methods(),
-                        new ClusterService(members).methods(),
-                        new AuthService(members).methods(),
-                        new BackupService(members).methods(),
-                        new HealthService(concord, names).methods(),
-                        new ReflectionService(FILES).methods())
-                .flatMap(List::stream)
-                .toList();
+        List<Method<?, ?>> direct =
+                Stream.of(
+                                new KvService(members).methods(),
+                                new QueryService(members).methods(),
+                                new IndexService(members).methods(),
+                                new WatchService(members, quiet, watchesMax).methods(),
+                                new LeaseService(members).methods(),
+                                new ClusterService(members).methods(),
+                                new AuthService(members).methods(),
+                                new BackupService(members).methods())
+                        .flatMap(List::stream)
+                        .toList();
+        var table = new CompletableFuture<MethodTable>(); // describes the services that are in it
+        Supplier<List<ServiceDescriptor>> served = () -> table.join().services();
+        List<HelidonService> onHelidon = new ArrayList<>();
+        onHelidon.add(HelidonService.open(new HealthService(concord, served)));
+        ReflectionService.of(served).forEach(it -> onHelidon.add(HelidonService.open(it)));
+        helidon.join(); // two threads that initialize the same classes may deadlock
+        try {
+            onHelidon.addAll(ApplicationServices.of(concord, providers));
+            table.complete(new MethodTable(direct, onHelidon));
+        } catch (RuntimeException | ServiceConfigurationError e) {
+            throw new ConcordException.OpenFailed(
+                    "a gRPC service of the application cannot be served: " + e.getMessage(), e);
+        }
+        return table.join();
     }
 }

@@ -1,60 +1,77 @@
 package concord.web.grpc;
 
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
 import concord.core.Concord;
 import concord.core.ErrorCode;
-import concord.web.grpc.wire.Call;
-import concord.web.grpc.wire.Method;
 import concord.web.grpc.wire.Refusal;
+import io.grpc.Context;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
-import io.grpc.health.v1.HealthGrpc;
-import java.time.Duration;
+import io.grpc.health.v1.HealthProto;
+import io.grpc.stub.StreamObserver;
+import io.helidon.webserver.grpc.GrpcService;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// The standard gRPC health service. Like `/health/ready`, it reports readiness and needs no token.
-final class HealthService {
+final class HealthService implements GrpcService {
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+    private static final long LOOK_EVERY_MILLIS = 500;
 
     private final Concord concord;
-    private final Set<String> services;
+    private final Supplier<List<ServiceDescriptor>> services;
 
-    /// @param services the known service names; the empty name means the whole server
-    HealthService(Concord concord, Set<String> services) {
+    /// @param services the known services; the empty name means the whole server
+    HealthService(Concord concord, Supplier<List<ServiceDescriptor>> services) {
         this.concord = concord;
         this.services = services;
     }
 
-    List<Method<?, ?>> methods() {
-        return List.of(
-                Method.single(HealthGrpc.getCheckMethod(), this::check),
-                Method.streamed(HealthGrpc.getWatchMethod(), Method.Patience.ENDLESS, this::watch));
+    @Override
+    public FileDescriptor proto() {
+        return HealthProto.getDescriptor();
     }
 
-    private HealthCheckResponse check(Call call, HealthCheckRequest request) {
+    @Override
+    public String serviceName() {
+        return "Health";
+    }
+
+    @Override
+    public void update(Routing routing) {
+        routing.unary("Check", this::check).serverStream("Watch", this::watch);
+    }
+
+    private void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> answers) {
         if (!isKnown(request)) {
             throw Refusal.of(
                             ErrorCode.NOT_FOUND,
                             "there is no service '" + request.getService() + "'")
                     .exception();
         }
-        return response(state(request));
+        answers.onNext(response(state(request)));
+        answers.onCompleted();
     }
 
-    private void watch(
-            Call call, HealthCheckRequest request, Consumer<HealthCheckResponse> answers) {
+    private void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> answers) {
+        var ended = new CountDownLatch(1);
+        Context.current().addListener(context -> ended.countDown(), Runnable::run);
         ServingStatus told = state(request);
-        answers.accept(response(told));
-        while (true) {
-            call.pause(LOOK_EVERY);
-            ServingStatus now = state(request);
-            if (now != told) {
-                answers.accept(response(now));
-                told = now;
+        answers.onNext(response(told));
+        try {
+            while (!ended.await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
+                ServingStatus now = state(request);
+                if (now != told) {
+                    answers.onNext(response(now));
+                    told = now;
+                }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the connection has closed
         }
     }
 
@@ -66,7 +83,9 @@ final class HealthService {
     }
 
     private boolean isKnown(HealthCheckRequest request) {
-        return request.getService().isEmpty() || services.contains(request.getService());
+        String name = request.getService();
+        return name.isEmpty()
+                || services.get().stream().anyMatch(it -> it.getFullName().equals(name));
     }
 
     private static HealthCheckResponse response(ServingStatus status) {

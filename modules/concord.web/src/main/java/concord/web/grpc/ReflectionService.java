@@ -1,131 +1,80 @@
 package concord.web.grpc;
 
-import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
-import concord.web.grpc.wire.Call;
-import concord.web.grpc.wire.Method;
-import io.grpc.Status;
-import io.grpc.reflection.v1.ErrorResponse;
-import io.grpc.reflection.v1.FileDescriptorResponse;
-import io.grpc.reflection.v1.ListServiceResponse;
-import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionProto;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
-import io.grpc.reflection.v1.ServiceResponse;
-import java.util.LinkedHashSet;
+import io.grpc.stub.StreamObserver;
+import io.helidon.common.LazyValue;
+import io.helidon.webserver.grpc.GrpcService;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The standard gRPC reflection service, which lets tools such as grpcurl work without proto files.
-final class ReflectionService {
+/// Helidon's own does not find the messages of imported files.
+record ReflectionService(FileDescriptor proto, Supplier<ProtoFiles> files) implements GrpcService {
 
-    /// The v1alpha name of the method, still used by tools such as grpc_cli and Evans.
-    private static final String FIRST_NAME =
-            "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
+    /// The first package of the service, still used by tools such as grpc_cli and Evans.
+    private static final String FIRST_PACKAGE = "grpc.reflection.v1alpha";
 
-    private final Map<String, FileDescriptor> files = new TreeMap<>();
-    private final Map<String, FileDescriptor> symbols = new TreeMap<>();
-    private final Set<String> services = new LinkedHashSet<>();
-
-    /// @param described the file descriptors of the services
-    ReflectionService(List<FileDescriptor> described) {
-        described.forEach(this::add);
+    /// Returns the service in both packages. Only the current one is listed.
+    static List<GrpcService> of(Supplier<List<ServiceDescriptor>> served) {
+        FileDescriptor current = ServerReflectionProto.getDescriptor();
+        FileDescriptor first = inFirstPackage(current);
+        Supplier<ProtoFiles> files =
+                LazyValue.create(() ->
+                        new ProtoFiles(
+                                served.get().stream()
+                                        .filter(it -> !it.getFile().equals(first))
+                                        .toList()));
+        return List.of(new ReflectionService(current, files), new ReflectionService(first, files));
     }
 
-    List<Method<?, ?>> methods() {
-        var method = ServerReflectionGrpc.getServerReflectionInfoMethod();
-        return List.of(
-                Method.streamed(method, Method.Patience.A_MINUTE, this::answer),
-                Method.streamed(
-                        method.toBuilder().setFullMethodName(FIRST_NAME).build(),
-                        Method.Patience.A_MINUTE,
-                        this::answer));
-    }
-
-    private void add(FileDescriptor file) {
-        if (files.putIfAbsent(file.getName(), file) != null) {
-            return;
-        }
-        file.getDependencies().forEach(this::add);
-        for (ServiceDescriptor service : file.getServices()) {
-            services.add(service.getFullName());
-            symbols.put(service.getFullName(), file);
-            service.getMethods().forEach(method -> symbols.put(method.getFullName(), file));
-        }
-        file.getMessageTypes().forEach(this::add);
-        file.getEnumTypes().forEach(type -> symbols.put(type.getFullName(), file));
-    }
-
-    private void add(Descriptor message) {
-        symbols.put(message.getFullName(), message.getFile());
-        message.getNestedTypes().forEach(this::add);
-        message.getEnumTypes().forEach(type -> symbols.put(type.getFullName(), type.getFile()));
-    }
-
-    private void answer(
-            Call call,
-            ServerReflectionRequest request,
-            Consumer<ServerReflectionResponse> answers) {
-        var response =
-                ServerReflectionResponse.newBuilder()
-                        .setValidHost(request.getHost())
-                        .setOriginalRequest(request);
-        switch (request.getMessageRequestCase()) {
-            case LIST_SERVICES -> response.setListServicesResponse(list());
-            case FILE_BY_FILENAME -> file(response, files, request.getFileByFilename());
-            case FILE_CONTAINING_SYMBOL ->
-                    file(response, symbols, request.getFileContainingSymbol());
-            case FILE_CONTAINING_EXTENSION, ALL_EXTENSION_NUMBERS_OF_TYPE ->
-                    response.setErrorResponse(
-                            error(Status.Code.NOT_FOUND, "there are no extensions"));
-            case MESSAGEREQUEST_NOT_SET ->
-                    response.setErrorResponse(
-                            error(Status.Code.INVALID_ARGUMENT, "the request is empty"));
-        }
-        answers.accept(response.build());
-    }
-
-    private ListServiceResponse list() {
-        var list = ListServiceResponse.newBuilder();
-        services.forEach(name -> list.addService(ServiceResponse.newBuilder().setName(name)));
-        return list.build();
-    }
-
-    /// Adds a file and its dependencies to the response.
-    private static void file(
-            ServerReflectionResponse.Builder response,
-            Map<String, FileDescriptor> known,
-            String name) {
-        Optional<FileDescriptor> file = Optional.ofNullable(known.get(name));
-        file.ifPresentOrElse(
-                it -> {
-                    Set<FileDescriptor> all = new LinkedHashSet<>();
-                    gather(it, all);
-                    var found = FileDescriptorResponse.newBuilder();
-                    all.forEach(
-                            each -> found.addFileDescriptorProto(each.toProto().toByteString()));
-                    response.setFileDescriptorResponse(found);
-                },
-                () ->
-                        response.setErrorResponse(
-                                error(Status.Code.NOT_FOUND, "there is no '" + name + "'")));
-    }
-
-    private static void gather(FileDescriptor file, Set<FileDescriptor> all) {
-        if (all.add(file)) {
-            file.getDependencies().forEach(it -> gather(it, all));
+    /// The messages are the same in both.
+    private static FileDescriptor inFirstPackage(FileDescriptor current) {
+        var file =
+                FileDescriptorProto.newBuilder()
+                        .setName("grpc/reflection/v1alpha/reflection.proto")
+                        .setPackage(FIRST_PACKAGE)
+                        .addDependency(current.getName())
+                        .addAllService(current.toProto().getServiceList());
+        try {
+            return FileDescriptor.buildFrom(file.build(), new FileDescriptor[] {current});
+        } catch (DescriptorValidationException e) {
+            throw new AssertionError(e);
         }
     }
 
-    private static ErrorResponse error(Status.Code code, String message) {
-        return ErrorResponse.newBuilder()
-                .setErrorCode(code.value())
-                .setErrorMessage(message)
-                .build();
+    @Override
+    public String serviceName() {
+        return "ServerReflection";
+    }
+
+    @Override
+    public void update(Routing routing) {
+        routing.bidi("ServerReflectionInfo", this::answer);
+    }
+
+    private StreamObserver<ServerReflectionRequest> answer(
+            StreamObserver<ServerReflectionResponse> answers) {
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(ServerReflectionRequest request) {
+                answers.onNext(files.get().answer(request));
+            }
+
+            @Override
+            public void onError(Throwable cause) {
+                // the call has ended, and holds nothing
+            }
+
+            @Override
+            public void onCompleted() {
+                answers.onCompleted();
+            }
+        };
     }
 }

@@ -6,8 +6,9 @@ import java.util.stream.Stream;
 /// Limits the memory of a listener's requests and large responses, across all connections and
 /// protocols. Per-request limits alone would multiply with the number of streams.
 ///
-/// Four kinds of traffic have a pool each, so that none can hold up another: small requests, large
-/// requests, large responses, and the large events of watches.
+/// Six kinds of traffic have a pool each, so that none can hold up another: small requests, large
+/// requests, large responses, the large events of watches, the calls of gRPC's standard services,
+/// and those of the application's services.
 public final class MemoryBudget {
 
     /// The size up to which a request or a response is small.
@@ -17,16 +18,19 @@ public final class MemoryBudget {
     private final MemoryPool uploads;
     private final MemoryPool responses;
     private final MemoryPool events;
+    private final MemoryPool standardCalls;
+    private final MemoryPool applicationCalls;
     private final Duration stall;
 
-    /// @param maxBytes the limit of large requests, and of large responses; small requests and
-    ///   events have half as much
+    /// @param maxBytes the limit of each pool; small requests and events have half as much
     /// @param stall how long a transfer may stand still before its memory can go to others
     public MemoryBudget(long maxBytes, Duration stall) {
         this.small = MemoryPool.strict(maxBytes / 2);
         this.uploads = MemoryPool.strict(maxBytes);
         this.responses = MemoryPool.besideLargest(maxBytes);
         this.events = MemoryPool.besideLargest(maxBytes / 2);
+        this.standardCalls = MemoryPool.strict(maxBytes);
+        this.applicationCalls = MemoryPool.strict(maxBytes);
         this.stall = stall;
     }
 
@@ -38,6 +42,16 @@ public final class MemoryBudget {
     /// Returns an empty share for small requests that wait in line, however many.
     public RequestShare queue() {
         return new RequestShare(small, small, stall);
+    }
+
+    /// Returns an empty share for a call of gRPC's health or reflection service.
+    public RequestShare standardCall() {
+        return new RequestShare(standardCalls, standardCalls, stall);
+    }
+
+    /// Returns an empty share for a call of a gRPC service of the application.
+    public RequestShare applicationCall() {
+        return new RequestShare(applicationCalls, applicationCalls, stall);
     }
 
     /// Returns an empty share for a response.
@@ -52,6 +66,8 @@ public final class MemoryBudget {
 
     /// Returns the number of bytes currently reserved.
     public long heldBytes() {
-        return Stream.of(small, uploads, responses, events).mapToLong(MemoryPool::heldBytes).sum();
+        return Stream.of(small, uploads, responses, events, standardCalls, applicationCalls)
+                .mapToLong(MemoryPool::heldBytes)
+                .sum();
     }
 }

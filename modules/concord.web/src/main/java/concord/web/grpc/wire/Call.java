@@ -100,6 +100,11 @@ public final class Call {
         return budget.queue();
     }
 
+    /// Returns a separate reservation for the buffers of a [HelidonCall].
+    RequestShare bufferRoom(boolean isOpen) {
+        return isOpen ? budget.standardCall() : budget.applicationCall();
+    }
+
     private static long nanos(Duration duration) {
         return Math.min(TimeUnit.NANOSECONDS.convert(duration), Long.MAX_VALUE / 2);
     }
@@ -220,14 +225,6 @@ public final class Call {
     /// Runs an action when the call completes for any reason. Called by the method handler.
     public void whenOver(Runnable action) {
         over = action;
-    }
-
-    /// Sleeps for the given time, unless the call is aborted first.
-    ///
-    /// @throws RefusalException if the call was aborted
-    public void pause(Duration time) {
-        awaitChange(time.toMillis());
-        check();
     }
 
     /// Schedules an abort at the deadline, which a streaming call would not otherwise notice. The

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// Parses the request headers defined by gRPC over HTTP/2.
 final class CallHeaders {
 
-    private static final String TYPE = "application/grpc";
+    static final String TYPE = "application/grpc";
     private static final String GZIP = "gzip";
     private static final HeaderName TIMEOUT = HeaderNames.create("grpc-timeout");
     private static final HeaderName ENCODING = HeaderNames.create("grpc-encoding");

@@ -12,7 +12,9 @@ import concord.web.http.WrappedContext;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
+import io.helidon.http.HeaderNames;
 import io.helidon.http.HttpPrologue;
+import io.helidon.http.WritableHeaders;
 import io.helidon.http.http2.Http2Headers;
 import io.helidon.http.http2.Http2Settings;
 import io.helidon.http.http2.Http2StreamState;
@@ -21,6 +23,8 @@ import io.helidon.http.http2.StreamFlowControl;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.Router;
+import io.helidon.webserver.grpc.GrpcConfig;
+import io.helidon.webserver.grpc.GrpcProtocolSelector;
 import io.helidon.webserver.http2.Http2Config;
 import io.helidon.webserver.http2.Http2ConnectionSelector;
 import io.helidon.webserver.http2.spi.Http2SubProtocolSelector;
@@ -30,7 +34,6 @@ import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +43,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// Handles HTTP/2 connections. Requests with the gRPC content type become calls; all others go to
 /// the HTTP routes.
@@ -56,7 +58,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
 
     private final ServerConnectionSelector http2;
     private final int headersMaxBytes;
-    private final Map<String, Method<?, ?>> methods;
+    private final MethodTable methods;
     private final long messageMaxBytes;
     private final Duration messageTimeout;
     private final RequestObserver observer;
@@ -72,7 +74,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
     /// @param room the memory budget shared by all requests
     public GrpcConnections(
             Http2Config config,
-            Collection<Method<?, ?>> methods,
+            MethodTable methods,
             long messageMaxBytes,
             Duration messageTimeout,
             RequestObserver observer,
@@ -83,12 +85,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                         .addSubProtocolSelector(this)
                         .build();
         this.headersMaxBytes = Math.toIntExact(config.maxHeaderListSize());
-        this.methods =
-                methods.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        it -> "/" + it.descriptor().getFullMethodName(),
-                                        Function.identity()));
+        this.methods = methods;
         this.messageMaxBytes = messageMaxBytes;
         this.messageTimeout = messageTimeout;
         this.observer = observer;
@@ -162,7 +159,36 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                         flowControl.outbound(),
                         connection.room,
                         id);
-        return new SubProtocolResult(true, connection.begin(headers, id, outgoing));
+        Function<Http2StreamWriter, SubProtocolHandler> helidon =
+                output ->
+                        Helidon.SELECTOR
+                                .subProtocol(
+                                        context,
+                                        prologue,
+                                        Helidon.HEADERS,
+                                        output,
+                                        streamId,
+                                        serverSettings,
+                                        clientSettings,
+                                        flowControl,
+                                        Http2StreamState.OPEN,
+                                        methods.router())
+                                .subProtocol();
+        return new SubProtocolResult(true, connection.begin(headers, id, outgoing, helidon));
+    }
+
+    /// Helidon's gRPC, loaded at its first call.
+    private static final class Helidon {
+
+        /// [Deframer] has limited and decompressed the messages already.
+        static final GrpcProtocolSelector SELECTOR =
+                GrpcProtocolSelector.create(
+                        GrpcConfig.builder().maxReadBufferSize(Integer.MAX_VALUE).build());
+
+        /// A service cannot read metadata, and Helidon logs an error for any that it cannot decode.
+        static final Http2Headers HEADERS =
+                Http2Headers.create(
+                        WritableHeaders.create().set(HeaderNames.CONTENT_TYPE, CallHeaders.TYPE));
     }
 
     private final class Connection implements ServerConnection {
@@ -186,8 +212,12 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             this.writes = writes;
         }
 
-        LiveStream begin(Http2Headers headers, String requestId, Outgoing outgoing) {
-            LiveStream stream = stream(headers, requestId, outgoing, calls::remove);
+        LiveStream begin(
+                Http2Headers headers,
+                String requestId,
+                Outgoing outgoing,
+                Function<Http2StreamWriter, SubProtocolHandler> helidon) {
+            LiveStream stream = stream(headers, requestId, outgoing, helidon);
             calls.add(stream);
             if (ended) {
                 stream.connectionLost();
@@ -199,8 +229,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 Http2Headers headers,
                 String requestId,
                 Outgoing outgoing,
-                Consumer<LiveStream> atEnd) {
-            Method<?, ?> method = methods.get(headers.path());
+                Function<Http2StreamWriter, SubProtocolHandler> helidon) {
+            Consumer<LiveStream> atEnd = calls::remove;
+            Method<?, ?> method = methods.find(headers.path());
             SocketAddress remote = context.remotePeer().address();
             TraceContext parent = TraceHeaders.of(headers.httpHeaders());
             Observation seen =
@@ -224,8 +255,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 var timeout = CallHeaders.timeout(headers.httpHeaders());
                 TraceContext trace = seen.trace().isPresent() ? seen.trace() : parent;
                 MemoryBudget budget = GrpcConnections.this.room;
-                return new GrpcStream(
-                        method,
+                var call =
                         new Call(
                                 headers.httpHeaders(),
                                 new CurrentRequest(requestId, trace),
@@ -234,14 +264,22 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                 seen,
                                 budget,
                                 budget.response(),
-                                timeout),
-                        outgoing,
-                        new Deframer(
-                                messageMaxBytes,
-                                budget.request(),
-                                CallHeaders.isGzip(headers.httpHeaders())),
-                        messageTimeout,
-                        atEnd);
+                                timeout);
+                var stream =
+                        new GrpcStream(
+                                method,
+                                call,
+                                outgoing,
+                                new Deframer(
+                                        messageMaxBytes,
+                                        budget.request(),
+                                        CallHeaders.isGzip(headers.httpHeaders())),
+                                messageTimeout,
+                                atEnd);
+                if (method.handler() instanceof HelidonService service) {
+                    stream.leaveTo(new HelidonCall(service, call, outgoing, stream, helidon));
+                }
+                return stream;
             } catch (RefusalException e) {
                 seen.ended(e.refusal().status().name());
                 return new RefusedStream(outgoing, e.refusal(), atEnd);
@@ -286,14 +324,15 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 return;
             }
             calls.forEach(LiveStream::stop);
-            var unused =
-                    streams.over()
-                            .thenRunAsync(
-                                    this::end,
-                                    CompletableFuture.delayedExecutor(
-                                            FAREWELL_MILLIS,
-                                            TimeUnit.MILLISECONDS,
-                                            Thread::startVirtualThread));
+            // Not on the thread that completes it, which holds a monitor and must not wait for the
+            // timer's lock.
+            var unused = streams.over().thenRunAsync(this::endSoon, Thread::startVirtualThread);
+        }
+
+        private void endSoon() {
+            CompletableFuture.delayedExecutor(
+                            FAREWELL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    .execute(this::end);
         }
 
         /// Closes the connection unless the client already has, as most do.

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Messages are received and handled on the stream's thread. Resets, window updates and connection
 /// loss arrive on the connection's thread, and the deadline on a third. A duplex handler has a
-/// thread of its own, and is the only sender while it runs.
-final class GrpcStream implements LiveStream {
+/// thread of its own, and is the only sender while it runs. The method of a [HelidonService] is
+/// left to a [HelidonCall].
+final class GrpcStream implements LiveStream, HelidonCall.Host {
 
     private static final System.Logger LOG = System.getLogger("concord.web");
 
@@ -46,6 +47,8 @@ final class GrpcStream implements LiveStream {
     private @Nullable Inbox<?> inbox;
 
     private @Nullable Thread duplex;
+
+    private @Nullable HelidonCall helidon;
 
     /// The number of threads that are working for the call.
     private int running;
@@ -75,13 +78,21 @@ final class GrpcStream implements LiveStream {
         this.atEnd = atEnd;
     }
 
+    /// Leaves the method to Helidon. Called before [#init].
+    void leaveTo(HelidonCall helidon) {
+        this.helidon = helidon;
+    }
+
     @Override
     public void init() {
         if (!method.clientStreams()) {
             awaitMessage();
         }
-        if (method.serverStreams()) {
+        if (method.serverStreams() || helidon != null) {
             call.watchDeadline(this::finishUnlessRunning);
+        }
+        if (helidon != null && method.clientStreams()) {
+            attend(helidon::start);
         }
         if (method.isDuplex() && begins()) {
             startDuplex(method);
@@ -102,10 +113,12 @@ final class GrpcStream implements LiveStream {
     }
 
     /// Helidon releases a stream only on the stream's thread, so that thread outlasts the handler.
-    private void awaitDuplex() {
+    private void awaitHandler() {
         try {
             if (duplex != null) {
                 duplex.join();
+            } else if (helidon != null) {
+                helidon.await();
             }
         } catch (InterruptedException e) {
             lose();
@@ -202,12 +215,17 @@ final class GrpcStream implements LiveStream {
     @Override
     public void data(Http2FrameHeader header, BufferData data) {
         boolean last = header.flags(Http2FrameTypes.DATA).endOfStream();
-        if (begins()) {
-            work(() -> receive(data, last));
-        }
+        attend(() -> receive(data, last));
         if (last) {
             heardAll = true;
-            awaitDuplex();
+            awaitHandler();
+        }
+    }
+
+    @Override
+    public void attend(Runnable step) {
+        if (begins()) {
+            work(step);
         }
     }
 
@@ -313,12 +331,17 @@ final class GrpcStream implements LiveStream {
             return;
         }
         if (!method.clientStreams()) {
-            if (request == null) {
+            byte[] only = request;
+            if (only == null) {
                 throw protocol("the request has no message").exception();
             }
-            run(request);
+            run(only);
         }
-        succeed();
+        if (helidon == null) {
+            succeed();
+        } else {
+            helidon.halfClose();
+        }
     }
 
     private void succeed() {
@@ -342,7 +365,14 @@ final class GrpcStream implements LiveStream {
 
     private void run(byte[] message) {
         call.remaining(); // do not start an expired call
-        method.run(call, message, this::send);
+        if (helidon == null) {
+            method.run(call, message, this::send);
+            return;
+        }
+        if (!method.clientStreams()) {
+            helidon.start(); // only now, so that a request that never comes costs no buffers
+        }
+        helidon.deliver(message);
     }
 
     private void send(MessageLite message) {
@@ -358,17 +388,18 @@ final class GrpcStream implements LiveStream {
         synchronized (this) {
             running--;
         }
-        if (refusal != null && method.isDuplex()) {
+        if (refusal != null && (method.isDuplex() || helidon != null)) {
             call.end(refusal);
             finishUnlessRunning();
         } else if (refusal != null) {
-            refuse(refusal);
+            finish(refusal);
         } else if (call.end() != null) {
             finishUnlessRunning(); // a concurrent abort left this to the handler
         }
     }
 
-    private void refuse(Refusal refusal) {
+    @Override
+    public void finish(Refusal refusal) {
         if (finished(refusal.status()) && !gone) {
             try {
                 outgoing.refuse(refusal);
@@ -388,7 +419,7 @@ final class GrpcStream implements LiveStream {
         }
         Refusal why = call.end();
         if (why != null) {
-            refuse(why);
+            finish(why);
         }
     }
 

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 public record Method<Q extends MessageLite, R extends MessageLite>(
         MethodDescriptor<Q, R> descriptor, Logic<Q, R> handler, Patience patience) {
 
-    /// The two ways to implement a method.
+    /// The ways to implement a method.
     ///
     /// @param <Q> the request type
     /// @param <R> the response type
-    public sealed interface Logic<Q, R> {}
+    public sealed interface Logic<Q, R> permits Duplex, Handler, HelidonService {}
 
     /// Serves a call whose two directions are independent. Runs once, on a thread of its own.
     ///
@@ -121,15 +121,17 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
         ((Duplex<Q, R>) handler).serve(call, inbox, answers);
     }
 
-    /// Drops unknown fields, which would take fifty times their size.
     @SuppressWarnings("unchecked") // the prototype of Q has a parser of Q
     Q parse(byte[] request) {
+        return (Q) parse(descriptor, request);
+    }
+
+    /// Drops unknown fields, which would take fifty times their size.
+    static Message parse(MethodDescriptor<?, ?> descriptor, byte[] request) {
         Message prototype = prototype(descriptor);
         try {
             MessageParts.check(request, prototype);
-            return (Q)
-                    DiscardUnknownFieldsParser.wrap(prototype.getParserForType())
-                            .parseFrom(request);
+            return DiscardUnknownFieldsParser.wrap(prototype.getParserForType()).parseFrom(request);
         } catch (IOException e) {
             throw Refusal.of(
                             ErrorCode.INVALID_REQUEST,

@@ -3,6 +3,7 @@ package concord.web.grpc.wire;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import concord.core.ErrorCode;
+import concord.web.http.Share;
 import concord.web.http.Transfer;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
@@ -80,6 +81,20 @@ final class Outgoing {
             encode(message, CodedOutputStream.newInstance(out, size));
             withinMessage = false;
         }
+    }
+
+    /// Sends a message that is already encoded and has its prefix.
+    ///
+    /// @param share is told of the client's progress
+    /// @throws RefusalException if the call is aborted or the client stalls
+    void framedMessage(BufferData message, Call call, Share share) {
+        byte[] piece = new byte[Math.min(PIECE_BYTES, message.available())];
+        while (message.available() > 0) {
+            int length = message.read(piece, 0, Math.min(piece.length, message.available()));
+            send(piece, 0, length, call, Method.Patience.A_MINUTE);
+            share.moved(length);
+        }
+        withinMessage = false;
     }
 
     private static void encode(MessageLite message, CodedOutputStream output) {
@@ -161,7 +176,8 @@ final class Outgoing {
         write(frames(0).success());
     }
 
-    private static byte[] framed(MessageLite message) {
+    /// Encodes a message with its prefix.
+    static byte[] framed(MessageLite message) {
         byte[] framed = new byte[PREFIX_BYTES + message.getSerializedSize()];
         encode(message, CodedOutputStream.newInstance(framed));
         return framed;
