@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compose names a host `project_service`, which `java.net.URI` does not take for a host name.
+@Tag("long")
 class HostNamesTest {
 
     @TempDir Path directory;
@@ -39,6 +41,7 @@ class HostNamesTest {
             line.addAll(List.of(command.replace("URL", url).split(" ")));
             ProcessBuilder builder = new ProcessBuilder(line).directory(directory.toFile());
             builder.environment().put("CONCORD_ENDPOINT", url);
+            builder.environment().put("CONCORD_TIMEOUT", "1m");
             byte[] out = builder.redirectErrorStream(true).start().getInputStream().readAllBytes();
 
             String said = new String(out, StandardCharsets.UTF_8);

@@ -8,11 +8,13 @@ import concord.web.Served;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The Java examples of the client's page are one program that does what stands there, on a server
 /// that takes the place of the one at port 4000. The program has the client as a module.
+@Tag("long")
 class ClientDocumentTest {
 
     @Test

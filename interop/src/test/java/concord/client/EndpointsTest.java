@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +30,7 @@ class EndpointsTest {
         private Application() {}
 
         public static void main(String[] args) {
-            try (Client client = Client.connect(args[0])) {
+            try (Client client = Client.builder(args[0]).timeout(Duration.ofMinutes(1)).connect()) {
                 client.store().put("a", Value.of(1));
             }
         }

@@ -14,18 +14,21 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A client in an application that has older versions of protobuf and gRPC on its class path,
 /// before those of Concord.
 @Timeout(60)
+@Tag("long")
 class OldLibrariesTest {
 
     private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
@@ -46,7 +49,7 @@ class OldLibrariesTest {
             PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
             Timestamp own = Timestamp.newBuilder().setSeconds(5).build();
             out.println(Timestamp.parseFrom(own.toByteArray()).getSeconds());
-            try (Client client = Client.connect(args[0])) {
+            try (Client client = Client.builder(args[0]).timeout(Duration.ofMinutes(1)).connect()) {
                 Store store = client.store();
                 store.put("old", Value.of("hello"));
                 out.println(store.get("old", String.class).orElseThrow());

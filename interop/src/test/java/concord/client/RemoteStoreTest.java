@@ -2,6 +2,7 @@ package concord.client;
 
 import concord.core.Concord;
 import concord.core.Store;
+import concord.testkit.Await;
 import concord.testkit.ManyCallersContract;
 import concord.web.Served;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +19,7 @@ class RemoteStoreTest extends ManyCallersContract {
     void open() {
         concord = Concord.inMemory();
         server = Served.over(concord);
-        client = Client.connect(server.address());
+        client = Client.builder(server.address()).timeout(Await.PATIENCE).connect();
     }
 
     @AfterEach

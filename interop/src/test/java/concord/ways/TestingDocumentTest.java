@@ -6,10 +6,12 @@ import concord.testkit.JavaExample;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The Java examples of the page on tests are one program that does what stands there.
+@Tag("long")
 class TestingDocumentTest {
 
     @Test

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the same operations on an embedded store, one over HTTP and one over gRPC. Results and
 /// final entries must be equal.
+@Tag("long")
 class WaysInTest {
 
     private static final int ROUNDS = 10;

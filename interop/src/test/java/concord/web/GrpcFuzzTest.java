@@ -39,6 +39,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Fuzzes messages and frames. Each call must end without an internal error or its connection must
 /// close, nothing may leak, and other clients must be served.
 @Timeout(120)
+@Tag("long")
 class GrpcFuzzTest {
 
     private static final int CALLS = 3_000;

@@ -9,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Many concurrent calls on one connection.
 @Timeout(60)
+@Tag("long")
 class ManyCallsTest {
 
     private static final int CALLS = 10_000;

@@ -236,9 +236,8 @@ class EtcdImportIT {
         if (tls) {
             flags += "--cert-file server.pem --key-file server-key.pem --trusted-ca-file ca.pem";
         }
-        Path program = Etcdctl.onPath("etcd").orElseThrow();
-        etcds.add(
-                Server.run(program, directory, Map.of(), List.of(flags.strip().split("\\s", -1))));
+        List<String> command = List.of(("etcd " + flags.strip()).split("\\s", -1));
+        etcds.add(Server.run(Path.of("/usr/bin/env"), directory, Map.of(), command));
         Await.until("etcd listens", () -> listens(clientPort));
         return new Etcdctl(directory, "--endpoints " + url + (tls ? Etcdctl.TLS : ""));
     }

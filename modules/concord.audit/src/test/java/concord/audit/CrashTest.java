@@ -9,10 +9,12 @@ import concord.core.audit.AuditVerdict;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Processes that are killed while they write.
+@Tag("long")
 class CrashTest {
 
     private static final int KILLS = 3;

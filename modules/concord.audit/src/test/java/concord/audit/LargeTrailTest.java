@@ -18,11 +18,13 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that reading needs bounded memory: a process with 16 MB of heap reads a trail of 256 MB.
 /// `-Daudit.bytes=5368709120` reads 5 GiB.
+@Tag("long")
 class LargeTrailTest {
 
     private static final long BYTES = Long.getLong("audit.bytes", 256L << 20);

@@ -15,11 +15,13 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Reads of more than `limits.requests-max-bytes`, and of more than the sockets hold.
 @Timeout(120)
+@Tag("long")
 class LargeReadsTest {
 
     private static final int KEYS = 24;

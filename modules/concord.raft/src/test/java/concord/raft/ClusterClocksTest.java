@@ -13,10 +13,12 @@ import concord.core.Value;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A TTL is honoured under any leader, even if wall clocks are hours apart.
+@Tag("long")
 class ClusterClocksTest {
 
     private static final Duration LIFE = Duration.ofSeconds(4);

@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// No change of the members costs the majority.
 @Timeout(60)
+@Tag("long")
 class KeptMajorityTest {
 
     /// Keeps a busy machine from causing an election during a call.

@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every accepted proposal fits in the log and can be read back.
+@Tag("long")
 class LargeProposalsTest {
 
     private static final int MIB = 1 << 20;

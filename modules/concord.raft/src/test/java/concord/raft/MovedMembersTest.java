@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members that are started at another address than the cluster knows.
+@Tag("long")
 class MovedMembersTest {
 
     private static final Duration SHORT = Duration.ofMillis(600);

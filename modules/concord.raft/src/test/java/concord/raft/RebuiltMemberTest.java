@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The cluster grew from n1, so the log begins by saying that n1 is the only voter. A rebuilt n1
 /// has received only that part.
 @Timeout(90)
+@Tag("long")
 class RebuiltMemberTest {
 
     private final List<Integer> ports = FreePorts.find(2);

@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two of three members are lost for good, and the third becomes a cluster of its own.
+@Tag("long")
 class RecoverTest {
 
     private static final Txn ONCE = Txn.of(Put.of("once", Value.of(1))).once("request");

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The Java examples of the documents do what stands there: those of a page are one program on a
 /// store in memory, and what each line prints is behind it.
+@Tag("long")
 class DocumentsTest {
 
     private static final Path DOCS = Path.of("../../docs");

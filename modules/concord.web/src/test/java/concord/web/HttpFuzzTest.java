@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Requests that are nearly right: whatever comes, the server answers with the envelope and no 500,
 /// or closes the connection; and it goes on serving others.
+@Tag("long")
 class HttpFuzzTest {
 
     private static final int REQUESTS = 3000;

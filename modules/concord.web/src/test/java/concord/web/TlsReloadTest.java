@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// TLS files change at run time: new connections use them, existing ones continue, and invalid
 /// files are ignored.
+@Tag("long")
 class TlsReloadTest {
 
     private static final TestCertificates OURS = new TestCertificates();

@@ -4,6 +4,7 @@ import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.testkit.Await;
 import concord.testkit.ManyCallersContract;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Tag;
 class ClientTest extends ManyCallersContract {
 
     private final Concord concord = Concord.inMemory(Settings.parse(Map.of("http.port", "0")));
-    private final Client client = Client.connect(concord.serve().getFirst());
+    private final Client client =
+            Client.builder(concord.serve().getFirst()).timeout(Await.PATIENCE).connect();
 
     @AfterEach
     void close() {

@@ -21,10 +21,12 @@ import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.util.StreamObserverWithTimeout;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sending a snapshot must not cost the leader its heap.
+@Tag("long")
 class SnapshotTransferTest {
 
     @TempDir Path directory;
