@@ -42,17 +42,8 @@ class ImageIT {
     }
 
     @Test
-    void tells_the_log_only_what_an_application_wants_to_know() throws Exception {
-        List<String> lines = run("embedded", directory.resolve("data").toString()).log();
-        assertEquals(
-                List.of(
-                        "INFO: Member n1 sees leader n1 in term #.",
-                        "INFO: Member n1 is open after # ms.",
-                        "INFO: Member n1 is closed."),
-                lines.stream()
-                        .filter(line -> !line.endsWith("concord.core.observe.LogObserver on"))
-                        .map(line -> line.replaceAll("\\b[0-9][0-9,.]*(?= |\\.)", "#"))
-                        .toList());
+    void printsNothingOfItsOwn() throws Exception {
+        assertEquals(List.of(), run("embedded", directory.resolve("data").toString()).log());
     }
 
     /// To write the list anew: `./build -Dquick -Dgolden.update=true -pl examples/embedded -am

@@ -6,8 +6,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/// Sets the default log level of Ratis to WARN, because it is verbose at INFO. The application can
-/// override it.
+/// Sets the default log level of Ratis to WARN, so that it stays quiet in an application that logs
+/// at DEBUG. The application can override it.
 public final class QuietRatis implements EnvironmentPostProcessor {
 
     static final String LEVEL = "logging.level.org.apache.ratis";

@@ -41,7 +41,8 @@ public final class ChildJvm {
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
-        builder.environment().remove("JAVA_TOOL_OPTIONS"); // the JVM would announce it
+        // The JVM would announce them.
+        builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         Process child = builder.start();
         try {
             int code = child.waitFor();

@@ -13,6 +13,11 @@ public final class Log implements AutoCloseable {
     private final Logger libraries = Logger.getLogger("");
     private final Logger own = Logger.getLogger(LogProvider.OWN_LOGGER);
 
+    /// Ratis as Concord builds it is one level quieter already; the libraries inside it are not.
+    private final Logger ratis = Logger.getLogger("org.apache.ratis");
+
+    private final Logger belowRatis = Logger.getLogger("org.apache.ratis.thirdparty");
+
     /// Logs a stack trace for a refused start, whose cause is already reported without one.
     private final Logger starts = Logger.getLogger("org.apache.ratis.util.LifeCycle");
 
@@ -40,10 +45,11 @@ public final class Log implements AutoCloseable {
                     case TEXT -> new Lines(target);
                     case JSON -> new JsonLines(target, settings.get(Settings.NODE_ID));
                 };
-        lines.setFilter(event -> isDebug || !RatisNoise.matches(event));
         log.libraries.addHandler(lines);
         log.libraries.setLevel(level.libraries());
         log.own.setLevel(level.own());
+        log.ratis.setLevel(isDebug ? level.own() : null);
+        log.belowRatis.setLevel(level.libraries());
         log.starts.setLevel(isDebug ? null : Level.OFF);
         return log;
     }

@@ -12,24 +12,33 @@ public final class LogObserver implements Observer {
 
     private final System.Logger log = System.getLogger("concord");
 
+    /// The level of what every normal run has: the start, the leader, snapshots and the stop.
+    private final System.Logger.Level routine;
+
     /// An observer that writes to the logger `concord`.
-    public LogObserver() {}
+    public LogObserver() {
+        this(INFO);
+    }
+
+    LogObserver(System.Logger.Level routine) {
+        this.routine = routine;
+    }
 
     @Override
     public void on(Event event) {
         switch (event) {
             case Event.Opened(var node, var took) ->
                     log.log(
-                            INFO,
+                            routine,
                             "Member {0} is open after {1,number,#} ms.",
                             node,
                             took.toMillis());
-            case Event.Closed(var node) -> log.log(INFO, "Member {0} is closed.", node);
+            case Event.Closed(var node) -> log.log(routine, "Member {0} is closed.", node);
             case Event.Failed(var node, var reason, var cause) ->
                     log.log(ERROR, "Member " + node + " has stopped: " + reason, cause);
             case Event.LeaderChanged(var node, var leader, var term) ->
                     log.log(
-                            INFO,
+                            routine,
                             "Member {0} sees {1} in term {2,number,#}.",
                             node,
                             leader.isEmpty() ? "no leader" : "leader " + leader,
@@ -51,7 +60,7 @@ public final class LogObserver implements Observer {
                             copy);
             case Event.SnapshotWritten(var file, var index, var bytes, var took) ->
                     log.log(
-                            INFO,
+                            routine,
                             "Snapshot at index {0,number,#}: {1,number,#} bytes in {2,number,#} ms,"
                                     + " {3}",
                             index,

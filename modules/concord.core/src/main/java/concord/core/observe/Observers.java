@@ -9,6 +9,7 @@ import concord.core.spi.ObserverProvider;
 import concord.core.spi.OperatorPage;
 import concord.core.spi.RequestObserver;
 import concord.core.spi.TraceContext;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,12 +45,25 @@ public final class Observers implements Observer {
         try {
             ServiceLoader.load(ObserverProvider.class)
                     .forEach(provider -> all.add(provider.open(settings)));
-            all.add(new LogObserver());
+            all.add(new LogObserver(isOperated(settings) ? Level.INFO : Level.DEBUG));
             return new Observers(all);
         } catch (RuntimeException | Error e) {
             all.forEach(Observer::close);
             throw e;
         }
+    }
+
+    /// Whether someone follows the member's life: it is the server, which brings the setting
+    /// `log.level`, or in a cluster. Any other is a detail of its application.
+    private static boolean isOperated(Settings settings) {
+        return Settings.known().stream()
+                .anyMatch(setting ->
+                        switch (setting.name()) {
+                            case "log.level" -> true;
+                            case "cluster.members", "cluster.discovery" ->
+                                    !settings.get(setting).equals(setting.defaultValue());
+                            default -> false;
+                        });
     }
 
     /// Combines two observers. The second one's trace context wins, if it has one.

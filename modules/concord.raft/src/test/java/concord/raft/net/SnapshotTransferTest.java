@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.Consistency;
 import concord.core.Store;
+import concord.core.Value;
 import concord.raft.Durable;
 import concord.testkit.TestCluster;
 import java.lang.ref.WeakReference;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.util.StreamObserverWithTimeout;
@@ -59,18 +61,22 @@ class SnapshotTransferTest {
                 TestCluster.of(3)
                         .set("snapshot.log-bytes", "1MiB")
                         .set("compression.min-bytes", "256MiB")
-                        .set("history.revisions", "10")
                         .start(directory)) {
             Concord leader = cluster.awaitLeader();
             String down = leader.status().node().equals("n1") ? "n2" : "n1";
             String id = leader.cluster().identity().id();
             String group = id.substring(id.lastIndexOf('-') + 1).toUpperCase(Locale.ROOT);
+            appenders.setLevel(Level.FINE); // the lines of a retry are routine
             appenders.setFilter(
                     line -> !line.getMessage().contains(group) || warnings.add(line.getMessage()));
             cluster.stop(down);
             Store store = leader.store().timeout(Duration.ofSeconds(20));
+            store.put("missed", Value.of(1));
+            // A new term starts a new segment, which saves filling the first.
+            leader.cluster().transfer(leader.status().node().equals("n3") ? "n2" : "n3");
             Durable.await(() -> {
-                Durable.fill(store, "k", 60, 64 << 10);
+                Durable.fill(store, "k", 10, 64 << 10);
+                store.compact(store.put("last", Value.of(1)).revision());
                 return isPurged(cluster.directory(cluster.awaitLeader().status().node()));
             });
             warnings.clear();
@@ -78,9 +84,10 @@ class SnapshotTransferTest {
             assertEquals(List.of(), with("Failed InstallSnapshot", warnings));
 
             Store back = cluster.restart(down).store().timeout(Duration.ofSeconds(20));
-            assertTrue(back.reading(Consistency.STRONG).get("k59").isPresent());
+            assertTrue(back.reading(Consistency.STRONG).get("missed").isPresent());
         } finally {
             appenders.setFilter(null);
+            appenders.setLevel(null);
         }
     }
 

@@ -106,7 +106,9 @@ final class OnWindows {
 
     /// Writes on, and tells whether a snapshot has replaced the start of the log.
     private static boolean hasPurged(Store store, Durable member) {
-        Durable.fill(store.timeout(PATIENCE), "k", 30, 64 << 10);
+        Store patient = store.timeout(PATIENCE);
+        Durable.fill(patient, "k", 10, 64 << 10);
+        patient.compact(patient.put("last", Value.of(1)).revision());
         return Durable.list(member.log()).stream()
                 .noneMatch(it -> it.getFileName().toString().matches("log_(inprogress_0|0-.*)"));
     }
@@ -116,8 +118,7 @@ final class OnWindows {
                 TestCluster.of(3)
                         .electionTimeout(Duration.ofSeconds(2))
                         .set("snapshot.log-bytes", "1MiB")
-                        .set("compression.min-bytes", "256MiB")
-                        .set("history.revisions", "10");
+                        .set("compression.min-bytes", "256MiB");
         new Authority("ca").settings(directory.resolve("tls"), "member").forEach(plan::set);
         Settings survivor;
         try (TestCluster cluster = plan.start(directory)) {
@@ -127,8 +128,11 @@ final class OnWindows {
             leader.store().timeout(PATIENCE).put("key", Value.of("early"));
             cluster.awaitApplied();
             cluster.stop(lags);
-            Durable.await(() -> hasPurged(leader.store(), new Durable(cluster.directory(leads))));
             leader.store().timeout(PATIENCE).put("key", Value.of("late"));
+            // A new term starts a new segment, which saves filling the first.
+            String next = leads.equals("n3") ? "n2" : "n3";
+            leader.cluster().transfer(next);
+            Durable.await(() -> hasPurged(leader.store(), new Durable(cluster.directory(next))));
 
             Store back = cluster.restart(lags).store().timeout(PATIENCE);
             assertEquals(
@@ -137,6 +141,6 @@ final class OnWindows {
             assertFalse(Durable.list(new Durable(cluster.directory(lags)).snapshots()).isEmpty());
             survivor = cluster.member("n3").settings();
         }
-        assertEquals(31, Concord.recover(survivor, Set.of("n1", "n2")).keys());
+        assertEquals(12, Concord.recover(survivor, Set.of("n1", "n2")).keys());
     }
 }

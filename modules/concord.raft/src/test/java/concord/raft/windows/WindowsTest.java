@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs [OnWindows] with a file system that imitates Windows, and without Netty's native code.
 @Tag("system")
+@Timeout(180)
 class WindowsTest {
 
     @TempDir Path directory;
