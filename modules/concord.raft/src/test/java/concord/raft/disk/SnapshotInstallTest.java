@@ -119,7 +119,6 @@ class SnapshotInstallTest {
                                 (_, method, arguments) -> {
                                     while (method.getName().equals("writeTo")) {
                                         ((OutputStream) arguments[0]).write(new byte[1]);
-                                        Thread.yield();
                                     }
                                     return null;
                                 });
