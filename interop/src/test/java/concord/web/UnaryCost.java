@@ -20,11 +20,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Measures the server's CPU time and allocation for a put into memory, on Concord's transport and
-/// on Helidon's, in alternating rounds. It runs only by name: `-Dtest=UnaryCost`.
+/// on Helidon's, in alternating rounds. It runs only by name; ADR 18 has the command.
 class UnaryCost {
 
-    private static final int ROUNDS = 13;
-    private static final int WARM_UP_ROUNDS = 8;
+    private static final int ROUNDS = 24;
+    private static final int WARM_UP_ROUNDS = 17;
     private static final int CALLS = 16_000;
     private static final int AT_ONCE = 16;
 
