@@ -26,6 +26,8 @@ public final class FreePorts {
     private static final int LAST = 32_000;
     private static final int BLOCK = 100;
     private static final int CLAIMS_KEPT = 20;
+
+    @SuppressWarnings("AddressSelection") // a literal
     private static final InetAddress LOOPBACK = new InetSocketAddress("127.0.0.1", 0).getAddress();
 
     private static final Deque<DatagramSocket> claims = new ArrayDeque<>();
