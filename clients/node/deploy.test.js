@@ -86,7 +86,9 @@ test('every variable of the containers is a setting', () => {
   const dockerfile = readFileSync(join(deploy, 'docker', 'Dockerfile'), 'utf8');
   const names = set.spec.template.spec.containers[0].env.map(({ name }) => name);
   names.push(...dockerfile.match(/CONCORD_\w+/g));
-  names.forEach((name) => assert.ok(page.includes(`\`${name}\``), name));
+  const settings = [...page.matchAll(/^\| `([a-z.-]+)` \|/gm)];
+  const variables = settings.map(([, setting]) => `CONCORD_${setting.toUpperCase().replace(/[.-]/g, '_')}`);
+  names.forEach((name) => assert.ok(variables.includes(name) || page.includes(`\`${name}\``), name));
 });
 
 test('a linter finds nothing in the Dockerfile', () => {

@@ -126,9 +126,9 @@ class ManualTest {
                         .toList());
     }
 
-    /// Reads the generated table, which [ConfigurationPageIT] compares with the code.
+    /// Reads the generated tables, which [ConfigurationPageIT] compares with the code.
     private static Map<String, String> defaults() {
-        return find("^\\| `(.*?)`<br>\\S+ \\| (.*?) \\|", DOCS.resolve("configuration.md"))
+        return find("^\\| `([a-z.-]+)` \\| (.*?) \\|", DOCS.resolve("configuration.md"))
                 .collect(toMap(row -> row.group(1), row -> row.group(2)));
     }
 

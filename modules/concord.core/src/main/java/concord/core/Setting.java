@@ -90,7 +90,7 @@ public final class Setting<T> {
         return new Setting<>(
                 name,
                 description,
-                "a whole number from " + min + " to " + max,
+                "a whole number from " + numberText(min) + " to " + numberText(max),
                 defaultValue,
                 text -> Math.toIntExact(Typed.number(text)),
                 number -> number >= min && number <= max,
@@ -351,21 +351,36 @@ public final class Setting<T> {
         return meant.getFirst();
     }
 
-    /// Formats a duration, falling back to ISO 8601 for invalid values that have no short form.
-    private static String durationText(Duration time) {
-        if (time.toNanosPart() == 0) {
-            return time.toSeconds() + "s";
-        }
-        boolean hasMillis =
-                time.toSeconds() == (int) time.toSeconds() && time.toNanosPart() % 1_000_000 == 0;
-        return hasMillis ? time.toMillis() + "ms" : time.toString();
+    /// Groups the digits of a long number, in a way that [Typed#number] reads.
+    private static String numberText(int number) {
+        String digits = String.valueOf(number);
+        return number < 100_000 ? digits : digits.replaceAll("\\B(?=(\\d{3})+$)", "_");
     }
 
+    /// Formats a duration in the largest unit that divides it, falling back to ISO 8601 for invalid
+    /// values that have no short form.
+    private static String durationText(Duration time) {
+        long seconds = time.toSeconds();
+        if (time.toNanosPart() != 0) {
+            boolean hasMillis = seconds == (int) seconds && time.toNanosPart() % 1_000_000 == 0;
+            return hasMillis ? time.toMillis() + "ms" : time.toString();
+        }
+        if (seconds == 0 || seconds % 60 != 0) {
+            return seconds + "s";
+        }
+        if (time.toMinutesPart() != 0) {
+            return time.toMinutes() + "m";
+        }
+        return time.toHoursPart() != 0 ? time.toHours() + "h" : time.toDays() + "d";
+    }
+
+    /// Formats a size in the largest unit of which it is a whole or half multiple.
     private static String sizeText(long bytes) {
-        for (int unit = 3; unit > 0; unit--) {
+        for (int unit = 4; unit > 0; unit--) {
             long size = 1L << (10 * unit);
-            if (bytes >= size && bytes % size == 0) {
-                return bytes / size + List.of("KiB", "MiB", "GiB").get(unit - 1);
+            if (bytes >= size && bytes % (size / 2) == 0) {
+                String half = bytes % size == 0 ? "" : ".5";
+                return bytes / size + half + List.of("KiB", "MiB", "GiB", "TiB").get(unit - 1);
             }
         }
         return bytes + "B";

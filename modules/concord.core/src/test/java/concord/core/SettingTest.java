@@ -106,9 +106,8 @@ class SettingTest {
             refused(
                     part,
                     text,
-                    "a size from 1MiB to 1048576GiB, or a percentage of the heap, such as 16MiB,"
-                            + " 1GiB or"
-                            + " 10%");
+                    "a size from 1MiB to 1024TiB, or a percentage of the heap, such as 16MiB,"
+                            + " 1GiB or 10%");
         }
     }
 
@@ -135,7 +134,7 @@ class SettingTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "0ms", "-1s", "3d", "PT5Y", "999999999999d"})
     void aTimeWithoutOneOfItsUnitsOrBeyondItsRangeIsRefused(String text) {
-        refused(TIME, text, "a duration from 1ms to 172800s, such as 500ms, 5s or 10m");
+        refused(TIME, text, "a duration from 1ms to 2d, such as 500ms, 5s or 10m");
     }
 
     @Test
@@ -161,6 +160,27 @@ class SettingTest {
         assertEquals("5s", TIME.defaultText());
         assertEquals("data", PATH.defaultText());
         assertEquals("wait", CHOICE.defaultText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0s", "1500ms", "90s", "10m", "90m", "1h", "36h", "365d"})
+    void aTimeIsWrittenInItsLargestUnit(String text) {
+        Duration time = Typed.time(text);
+        assertEquals(text, Setting.duration("a", time, time, time, "").defaultText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0B", "512B", "1025B", "1KiB", "1.5MiB", "1280KiB", "4GiB", "1TiB"})
+    void aSizeIsWrittenInItsLargestUnit(String text) {
+        long bytes = Typed.size(text);
+        assertEquals(text, Setting.size("a", bytes, bytes, bytes, "").defaultText());
+    }
+
+    @Test
+    void aLongBoundIsWrittenInGroupsThatCanBeTyped() {
+        Setting<Integer> number = Setting.number("a", 7, 1, 10_000_000, "");
+        refused(number, "0", "a whole number from 1 to 10_000_000");
+        assertEquals(10_000_000, number.parse("10_000_000"));
     }
 
     @Test
