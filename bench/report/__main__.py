@@ -1,4 +1,4 @@
-"""Measures sections of docs/performance.md and rewrites their tables and plots."""
+"""Measures sections of docs/performance.md and rewrites their tables and plots, and the README's speed table."""
 import argparse
 import datetime
 import pathlib
@@ -10,6 +10,7 @@ import time
 
 import environment
 import page
+import readme
 from runner import LOGS, Runner
 from sections import SECTIONS
 
@@ -25,7 +26,8 @@ def parse_arguments():
                              " below 1 the data shrinks to a tenth")
     parser.add_argument("--short", dest="length", action="store_const", const=0.5,
                         help="rough figures within ten minutes; the same as --length 0.5")
-    parser.add_argument("--page", type=pathlib.Path, default="docs/performance.md", help="the page to rewrite")
+    parser.add_argument("--page", type=pathlib.Path, default=readme.PAGE,
+                        help="the page to rewrite; another one leaves the README unchanged")
     arguments = parser.parse_intermixed_args()
     arguments.sections = arguments.sections or list(SECTIONS)
     if not 0 < arguments.length <= 100:
@@ -52,6 +54,8 @@ def measure(name, arguments, machine):
     text = SECTIONS[name].measure(Runner(name, arguments.length, arguments.page.parent))
     source = f"`bench/run all --length {arguments.length:g} {name}`, {datetime.date.today()}. {machine}"
     page.replace(arguments.page, name, f"{text}\n\n<sub>{source}</sub>")
+    if arguments.page.resolve() == readme.PAGE.resolve():
+        readme.write()
     print(f"\n{text}\n")
 
 

@@ -12,6 +12,12 @@ def split(path, name):
     return head + begin, end + tail
 
 
+def read(path, name):
+    """Returns the text between the markers of a section."""
+    head, tail = split(path, name)
+    return path.read_text("utf-8")[len(head):-len(tail)]
+
+
 def replace(path, name, text):
     head, tail = split(path, name)
     path.write_text(f"{head}\n\n{text}\n\n{tail}", "utf-8")

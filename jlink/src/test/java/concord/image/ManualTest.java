@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Checks that the links, settings, metrics and messages in the manual exist.
+/// Checks that the links, settings, metrics and messages in the manual exist, and that its figures
+/// agree.
 class ManualTest {
 
     private static final Path DOCS = Image.ROOT.resolve("docs");
@@ -98,6 +99,23 @@ class ManualTest {
                 List.of(DOCS.resolve("errors.md")),
                 "\"(.+?)\"",
                 (_, quote) -> sources.contains(quote.group(1)));
+    }
+
+    @Test
+    void theReadmeShowsTheFiguresOfThePerformancePage() {
+        List<String> sections = List.of(read(DOCS.resolve("performance.md")).split("<!-- bench:"));
+        assertEach(
+                List.of(Image.ROOT.resolve("README.md")),
+                "^\\|.* \\| (`.*run all.*`) \\| (.*) \\| (.*) \\|$",
+                (_, row) -> sections.stream().anyMatch(section -> reports(section, row)));
+    }
+
+    /// Whether a section was measured by a row's command, and has its two rates below each other.
+    private static boolean reports(String section, MatchResult row) {
+        String ours = Pattern.quote("| Concord | " + row.group(2) + " ");
+        String theirs = Pattern.quote("|  | " + row.group(3).replace(": ", " | ") + " ");
+        return section.contains("<sub>" + row.group(1))
+                && Pattern.compile(ours + ".*\n" + theirs).matcher(section).find();
     }
 
     /// Fails if any match is wrong, or if there are no matches to check.
