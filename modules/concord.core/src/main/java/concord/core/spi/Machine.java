@@ -14,7 +14,7 @@ import java.util.Optional;
 /// unreliable and the engine must stop the member.
 public interface Machine {
 
-    /// The command format of the first release, assumed for members that do not advertise their
+    /// The command format of 0.1.0-SNAPSHOT, assumed for members that do not advertise their
     /// formats.
     int FIRST_FORMAT = 4;
 

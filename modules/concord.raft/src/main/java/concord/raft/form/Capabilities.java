@@ -15,7 +15,7 @@ public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxB
     /// No limit was reported.
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
-    /// Assumed for a member that reports nothing, like those of the first release.
+    /// Assumed for a member that reports nothing, like those of 0.1.0-SNAPSHOT.
     public static final Capabilities UNREPORTED =
             new Capabilities(Machine.FIRST_FORMAT, UNBOUNDED, UNBOUNDED);
 

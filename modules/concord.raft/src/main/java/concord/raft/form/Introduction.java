@@ -21,8 +21,8 @@ import java.util.Optional;
 /// @param membersAt the log index of that configuration, or [#NOWHERE] until it is known to be
 ///   committed: a member that it omits may still be needed to commit it
 /// @param capabilities its capabilities
-/// @param version its Concord version; members of the first release report none
-/// @param time its wall-clock time; members of the first release report none
+/// @param version its Concord version; members of 0.1.0-SNAPSHOT report none
+/// @param time its wall-clock time; members of 0.1.0-SNAPSHOT report none
 public record Introduction(
         String node,
         String name,
