@@ -70,12 +70,9 @@ class ObservabilityIT {
     private void doesWhatThePageSays() throws Exception {
         address = URI.create("http://127.0.0.1:" + FreePorts.find(1).getFirst());
         List<ShellExample> examples = ShellExample.of(PAGE);
-        assertEquals(6, examples.size(), examples::toString);
+        assertEquals(3, examples.size(), examples::toString);
         for (ShellExample example : examples) {
-            String command =
-                    example.command()
-                            .replace("127.0.0.1:9568", cluster.metrics("n1").getAuthority())
-                            .replace("127.0.0.1:9090", address.getAuthority());
+            String command = example.command().replace("127.0.0.1:9090", address.getAuthority());
             if (command.startsWith("prometheus ")) {
                 runPrometheus(command);
             } else if (command.startsWith("promtool query ")) {
@@ -200,6 +197,7 @@ class ObservabilityIT {
     }
 
     private void passesPromtool() throws Exception {
+        ShellExample.run("promtool test rules deploy/prometheus/alerts-test.yml", directory);
         StringBuilder pages = new StringBuilder();
         for (String id : cluster.ids()) {
             Path page = directory.resolve(id + ".metrics");
