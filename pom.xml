@@ -22,8 +22,8 @@
 
   <!-- The libraries. The profile `everything` lists the other modules. -->
   <modules>
-    <module>bom</module>
-    <module>third-party</module>
+    <module>modules/bom</module>
+    <module>modules/third-party</module>
     <module>modules/concord.core</module>
     <module>modules/concord.tls</module>
     <module>modules/concord.json</module>
@@ -37,8 +37,8 @@
     <module>modules/concord.multicast</module>
     <module>modules/concord.etcd</module>
     <module>modules/concord.console</module>
-    <module>integrations/client-all</module>
-    <module>integrations/spring-boot-starter</module>
+    <module>modules/client-all</module>
+    <module>modules/spring-boot-starter</module>
   </modules>
 
   <properties>
@@ -57,7 +57,7 @@
     <ratis.version>3.3.0</ratis.version>
     <re2j.version>1.8</re2j.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <!-- The official OTLP messages: clients/ only. -->
+    <!-- The official OTLP messages: tests/system only. -->
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
@@ -68,7 +68,7 @@
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <jackson.version>2.22.4</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- bench/ only -->
+    <!-- tests/bench/ only -->
     <jmh.version>1.37</jmh.version>
     <jcstress.version>0.16</jcstress.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -570,16 +570,16 @@
       <modules>
         <module>modules/concord.cli</module>
         <module>jlink</module>
-        <module>interop</module>
-        <module>interop/etcd</module>
-        <module>clients</module>
-        <module>bench</module>
-        <module>bench/remote</module>
-        <module>stress</module>
+        <module>tests/system</module>
+        <module>tests/interop/etcd</module>
+        <module>tests/interop/node</module>
+        <module>tests/bench</module>
+        <module>tests/bench/remote</module>
+        <module>tests/stress</module>
         <module>tests/fuzz</module>
         <module>tests/java21</module>
-        <module>reliability/agent</module>
-        <module>reliability</module>
+        <module>tests/reliability/agent</module>
+        <module>tests/reliability</module>
         <module>examples/coordination</module>
         <module>examples/embedded</module>
         <module>examples/packages</module>

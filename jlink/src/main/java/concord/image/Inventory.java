@@ -28,7 +28,7 @@ final class Inventory {
 
     /// @param root the root of the project
     Inventory(Path root) throws IOException {
-        for (String parent : List.of("modules", "third-party")) {
+        for (String parent : List.of("modules", "modules/third-party")) {
             try (Stream<Path> folders = Files.list(root.resolve(parent))) {
                 folders.map(folder -> folder.resolve("pom.xml"))
                         .filter(Files::exists)

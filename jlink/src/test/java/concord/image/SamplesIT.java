@@ -48,7 +48,7 @@ class SamplesIT {
     @Test
     void every_artifact_is_in_the_bom() throws IOException {
         Set<String> listed =
-                ARTIFACT.matcher(Files.readString(Image.ROOT.resolve("bom/pom.xml")))
+                ARTIFACT.matcher(Files.readString(Image.ROOT.resolve("modules/bom/pom.xml")))
                         .results()
                         .map(it -> it.group(1))
                         .collect(Collectors.toCollection(TreeSet::new));
@@ -80,7 +80,7 @@ class SamplesIT {
 
     @Test
     void a_quarkus_application_keeps_its_data() throws Exception {
-        Path project = copy("integrations/samples/quarkus", "quarkus");
+        Path project = copy("examples/quarkus", "quarkus");
         run("mvn -q package", project);
         for (int visit = 1; visit <= 2; visit++) {
             String printed = run("java -jar target/quarkus-app/quarkus-run.jar", project);
@@ -93,7 +93,7 @@ class SamplesIT {
 
     @Test
     void two_spring_boot_instances_cooperate_and_one_outlives_the_other() throws Exception {
-        Path project = copy("integrations/samples/spring-boot", "spring");
+        Path project = copy("examples/spring-boot", "spring");
         run("mvn -q package", project);
         String members = Shop.members("first", "second", "third");
         var settings = new HashMap<>(Shop.settings(project, "third", members));
@@ -148,14 +148,15 @@ class SamplesIT {
     @BeforeAll
     static void publish() throws Exception {
         List<String> jars = new ArrayList<>();
-        for (String parent : List.of("third-party", "modules", "integrations")) {
+        for (String parent : List.of("modules/third-party", "modules")) {
             try (Stream<Path> folders = Files.list(Image.ROOT.resolve(parent))) {
                 folders.filter(it -> Files.exists(it.resolve("pom.xml")))
+.filter(it -> !it.endsWith("bom") && !it.endsWith("third-party"))
                         .map(it -> parent + "/" + it.getFileName())
                         .forEach(jars::add);
             }
         }
-        deploy(List.of(".", "bom", "third-party"), "deploy:deploy");
+        deploy(List.of(".", "modules/bom", "modules/third-party"), "deploy:deploy");
         deploy(jars, "jar:jar deploy:deploy");
     }
 

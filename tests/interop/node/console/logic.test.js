@@ -1,0 +1,125 @@
+// The modules of the console that need no browser.
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+
+const load = file =>
+  import(`../../../../modules/concord.console/src/main/resources/concord/console/app/${file}.js`);
+const {parse, pretty, raw, stringify} = await load('lib/json');
+const {micros, size} = await load('lib/format');
+const {diff} = await load('lib/diff');
+const {toCsv, toJsonLines} = await load('lib/export');
+const {placesOf} = await load('api/locks');
+const {findings} = await load('pages/overview/findings');
+
+test('values and revisions keep every digit', () => {
+  const text =
+    '{"key":"value","value":{"9":1.0,"value":["\\"}",-0,{}]},"revision":9007199254740993}';
+  const entry = parse(text);
+  assert.equal(entry.revision, '9007199254740993');
+  assert.equal(toJsonLines([entry]), `${text}\n`);
+  assert.equal(stringify({value: raw(pretty(entry.value))}), `{"value":${entry.value}}`);
+  assert.throws(() => raw('1,"ttl":1'), /not valid JSON/);
+});
+
+test('a quantity that rounds up to the next unit uses that unit', () => {
+  assert.deepEqual([size(2 ** 30 - 1), size(1023), micros(999.9)], ['1 GiB', '1023 B', '1 ms']);
+});
+
+test('CSV keeps text as text and numbers as numbers', () => {
+  const value = '{"=a":"-1","b":-1.50,"c":" @x","d":"a\\"\\n,b","e":[1,2]}';
+  assert.equal(
+    toCsv([{key: '+k', revision: 1, value}]),
+    `"key","revision","/=a","/b","/c","/d","/e"\r\n"'+k",1,"'-1",-1.50,"' @x","a""\n,b","[1,2]"\r\n`,
+  );
+});
+
+test('a diff contains both texts and keeps their common lines', () => {
+  const cases = [
+    ['abcabba', 'cbabac', 4],
+    ['aa', 'aaa', 2],
+    ['abc', 'abc', 3],
+    ['a', 'b', 0],
+  ];
+  for (const [before, after, common] of cases) {
+    const lines = diff([...before].join('\n'), [...after].join('\n'));
+    const without = signs => lines.map(it => (signs.includes(it.sign) ? '' : it.line)).join('');
+    assert.deepEqual([without('+'), without('-'), without('+-').length], [before, after, common]);
+  }
+});
+
+test('readers share a lock, but wait for an earlier writer', () => {
+  const entries = [...'rrwr'].map((mode, at) => ({
+    key: `rwlocks/a/${String(9 - at).repeat(16)}${mode}`,
+    lease: 1,
+    create_revision: at,
+  }));
+  assert.deepEqual(
+    placesOf(entries.reverse()).map(place => place.ahead),
+    [0, 0, 2, 1],
+  );
+});
+
+test('the findings of a limping cluster of seven come worst first', () => {
+  const time = '2026-01-01T00:00:00Z';
+  const members = [0, 0, 0, 0, 5000, null, null].map((lag_entries, at) => ({
+    id: `n${at}`,
+    lag_entries,
+  }));
+  const sample = {
+    commit_p50_us: 200_000,
+    store_bytes: 95,
+    store_max_bytes: 100,
+    disk_free_bytes: 1,
+  };
+  const found = findings(
+    {ready: true, leader: 'n0', members},
+    {
+      time,
+      skewMs: 900,
+      peers: [],
+      open_files_max: 1024,
+      connections_max: 1000,
+      disk_reserve_bytes: 2,
+      certificates: {'tls.cert': '2025-01-01T00:00:00Z'},
+      events: [
+        ...Array(4).fill({time, type: 'leader_changed', leader: 'n0'}),
+        {time, type: 'backup_failed'},
+      ],
+      samples: Array(5).fill(sample),
+    },
+  );
+  const checks = tone =>
+    found
+      .filter(it => it.tone === tone)
+      .map(it => it.check)
+      .join();
+  assert.equal(checks('bad'), 'Disk,tls.cert');
+  assert.equal(checks('warn'), 'Quorum,Lag,Elections,Failures,Commits,Memory,Open files,Clocks');
+  assert.equal(found[2].text, '5 of 7 voters respond; 1 more may fail.');
+});
+
+test('mixed versions and distant clocks name their members', () => {
+  const peers = [
+    {id: 'n2', version: null, clock_offset_ms: null},
+    {id: 'n3', version: '2.0', clock_offset_ms: 300},
+    {id: 'n4', version: '1.0', clock_offset_ms: -300},
+  ];
+  const found = findings(
+    {node: 'n1', version: '2.0'},
+    {
+      peers,
+      skewMs: 0,
+      open_files_max: null,
+      certificates: {},
+      events: [],
+      samples: [{disk_free_bytes: null}],
+    },
+  );
+  assert.deepEqual(
+    found.filter(it => it.tone === 'warn').map(it => it.text),
+    [
+      'Versions differ: 2.0 on n1, n3; an older version on n2; 1.0 on n4.',
+      'The clocks of n4 and n3 differ by 600 ms.',
+    ],
+  );
+});

@@ -1,0 +1,145 @@
+package concord.reliability;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Runs three members under faults, and again with injected bugs that must be detected.
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
+class ReliabilityIT {
+    private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /// For all members together, on a machine that may be slow.
+    private static final String SERVE_WITHIN = "60";
+
+    /// How a run ended.
+    private record End(int code, String said) {}
+
+    @TempDir Path directory;
+
+    private End run(String... arguments) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                ROOT.resolve("tests/reliability/run").toString(),
+                                "--directory",
+                                directory.resolve("world").toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        // Killing it also ends the read below, since everything in its namespaces exits.
+        var _ =
+                process.onExit()
+                        .completeOnTimeout(process, LIMIT.toSeconds(), TimeUnit.SECONDS)
+                        .thenAccept(Process::destroyForcibly);
+        StringBuilder said = new StringBuilder();
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                IO.println(line);
+                said.append(line).append('\n');
+            }
+        }
+        return new End(process.waitFor(), said.toString());
+    }
+
+    /// Faults that are over in seconds.
+    private static final String QUICK = "kill,pause,partition,oneway,clock,disk,all-kill,transfer";
+
+    @Test
+    void nothing_is_found_in_a_cluster_under_faults() throws Exception {
+        nothingIsFound("--seconds", "10", "--only", QUICK);
+    }
+
+    private void nothingIsFound(String... arguments) throws Exception {
+        List<String> all =
+                new ArrayList<>(List.of("--members", "3", "--serve-within", SERVE_WITHIN));
+        all.addAll(List.of(arguments));
+        End end = run(all.toArray(String[]::new));
+        assertEquals(0, end.code(), end.said());
+        assertTrue(end.said().contains("reread the keys of"), end.said());
+        assertTrue(end.said().contains("etcd watch revision"), end.said());
+        assertTrue(end.said().contains("reentrant lock granted"), end.said());
+        assertTrue(
+                Pattern.compile("etcd (put|delete|bulk|cas|txn) ok").matcher(end.said()).find(),
+                end.said());
+    }
+
+    @Test
+    @Tag("long")
+    void what_a_member_shows_after_a_crash_outlives_a_loss_of_power() throws Exception {
+        End end = run("--members", "1", "--seconds", "0");
+        assertEquals(0, end.code(), end.said());
+        assertTrue(end.said().contains("shown after a crash"), end.said());
+    }
+
+    @Test
+    @Tag("long")
+    void reads_without_a_barrier_are_found() throws Exception {
+        finds("not linearizable: ", "no-barrier");
+    }
+
+    @Test
+    @Tag("long")
+    void expiry_by_the_wall_clock_is_found() throws Exception {
+        finds("ms and was gone after", "wall-clock-expiry");
+    }
+
+    @Test
+    @Tag("long")
+    void syncs_that_do_nothing_are_found() throws Exception {
+        End end = finds("ANOMALY ", "no-fsync");
+        // Readers may notice the lost write before its writer does.
+        boolean isLost =
+                end.said().contains("ANOMALY lost: ")
+                        || end.said().contains("ANOMALY not linearizable: ");
+        assertTrue(isLost, end.said());
+        assertFalse(end.said().contains("no member answers"), end.said());
+    }
+
+    @Test
+    @Tag("long")
+    void a_lost_lock_that_can_be_locked_again_is_found() throws Exception {
+        finds("ANOMALY two holders: ", "blind-reentry");
+    }
+
+    @Test
+    @Tag("long")
+    void a_rebuilt_member_that_elects_itself_is_found() throws Exception {
+        finds("ANOMALY two leaders: ", "early-vote");
+    }
+
+    private End finds(String what, String sabotage) throws Exception {
+        End end =
+                run(
+                        "--members",
+                        "3",
+                        "--seconds",
+                        "150",
+                        "--serve-within",
+                        SERVE_WITHIN,
+                        "--sabotage",
+                        sabotage);
+        assertEquals(1, end.code(), end.said());
+        assertTrue(end.said().contains(what), end.said());
+        return end;
+    }
+}
