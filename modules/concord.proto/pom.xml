@@ -41,6 +41,11 @@
       <groupId>dev.concord</groupId>
       <artifactId>thirdparty-grpc-protobuf</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

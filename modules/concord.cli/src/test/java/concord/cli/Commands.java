@@ -1,0 +1,132 @@
+package concord.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.core.Concord;
+import concord.core.Settings;
+import concord.testkit.Served;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Runs a server and `concord` commands in this process.
+final class Commands implements AutoCloseable {
+
+    /// The result of a command.
+    ///
+    /// @param code the exit code
+    /// @param out standard output
+    /// @param err standard error
+    record Ended(int code, String out, String err) {
+
+        /// Asserts success.
+        ///
+        /// @return standard output, without the final line terminator
+        String ok() {
+            assertEquals(ExitCode.OK, code, err);
+            assertEquals("", err);
+            return out.stripTrailing();
+        }
+
+        /// Asserts success with a notice.
+        ///
+        /// @return standard error
+        String warned() {
+            assertEquals(ExitCode.OK, code, err);
+            return err.stripTrailing();
+        }
+
+        /// Asserts a failure.
+        ///
+        /// @return standard error
+        String failed() {
+            assertEquals(ExitCode.FAILED, code, () -> out + err);
+            return err.stripTrailing();
+        }
+
+        /// Asserts a usage error.
+        ///
+        /// @return standard error
+        String refused() {
+            assertEquals(ExitCode.USAGE, code, () -> out + err);
+            assertEquals("", out);
+            return err.stripTrailing();
+        }
+    }
+
+    private final Concord member;
+    private final Served served;
+    private final Path directory;
+    private final Map<String, String> environment = new HashMap<>();
+    private byte[] in = {};
+    private boolean screen;
+
+    Commands(Path directory, Settings settings) {
+        this(directory, Concord.inMemory(settings));
+    }
+
+    /// Serves a member and takes ownership of it.
+    Commands(Path directory, Concord member) {
+        this.member = member;
+        this.served = Served.over(member);
+        this.directory = directory;
+        environment.put("CONCORD_ENDPOINT", served.address());
+    }
+
+    Concord member() {
+        return member;
+    }
+
+    /// Where the server listens.
+    String address() {
+        return served.address();
+    }
+
+    /// Sets an environment variable.
+    Commands with(String variable, String value) {
+        environment.put(variable, value);
+        return this;
+    }
+
+    /// Sets standard input for the following commands.
+    Commands typing(byte[] bytes) {
+        in = bytes.clone();
+        return this;
+    }
+
+    /// Sets standard input for the following commands, in UTF-8.
+    Commands typing(String text) {
+        return typing(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Makes the following commands write to a terminal.
+    Commands onScreen() {
+        screen = true;
+        return this;
+    }
+
+    Ended run(String... arguments) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        Terminal terminal =
+                new Terminal(
+                        new ByteArrayInputStream(in),
+                        new PrintStream(out, true, StandardCharsets.UTF_8),
+                        new PrintStream(err, true, StandardCharsets.UTF_8),
+                        screen,
+                        false);
+        int code = new Main(terminal, environment, directory).run(arguments);
+        return new Ended(
+                code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+        served.close();
+        member.close();
+    }
+}

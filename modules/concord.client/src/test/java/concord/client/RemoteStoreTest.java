@@ -1,0 +1,36 @@
+package concord.client;
+
+import concord.core.Concord;
+import concord.core.Store;
+import concord.testkit.Await;
+import concord.testkit.ManyCallersContract;
+import concord.testkit.Served;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/// Runs the store contract against the client.
+class RemoteStoreTest extends ManyCallersContract {
+
+    private Concord concord;
+    private Served server;
+    private Client client;
+
+    @BeforeEach
+    void open() {
+        concord = Concord.inMemory();
+        server = Served.over(concord);
+        client = Client.builder(server.address()).timeout(Await.PATIENCE).connect();
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        server.close();
+        concord.close();
+    }
+
+    @Override
+    protected Store store() {
+        return client.store();
+    }
+}

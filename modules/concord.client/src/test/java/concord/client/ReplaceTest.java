@@ -1,0 +1,63 @@
+package concord.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import concord.core.Concord;
+import concord.core.Member;
+import concord.core.Settings;
+import concord.testkit.FreePorts;
+import concord.testkit.TestCluster;
+import concord.testkit.Served;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The client has the server replace a member.
+class ReplaceTest {
+
+    @Test
+    void a_dead_member_is_replaced_in_one_change(@TempDir Path directory) {
+        int port = FreePorts.find(1).getFirst();
+        String address = "127.0.0.1:" + port;
+        try (TestCluster cluster =
+                TestCluster.of(3).electionTimeout(Duration.ofSeconds(2)).start(directory)) {
+            Concord leader = cluster.awaitLeader();
+            String dead = leader.status().node().equals("n1") ? "n2" : "n1";
+            cluster.crash(dead);
+            Settings settings =
+                    Settings.parse(
+                            Map.of(
+                                    "node.id",
+                                    "n4",
+                                    "cluster.name",
+                                    "test",
+                                    "data.dir",
+                                    directory.resolve("n4").toString(),
+                                    "raft.port",
+                                    "" + port,
+                                    "cluster.join-only",
+                                    "true",
+                                    "cluster.members",
+                                    "n4@" + address));
+            var opening =
+                    CompletableFuture.supplyAsync(
+                            () -> Concord.open(settings), Thread::startVirtualThread);
+            long before = leader.status().commitIndex();
+            try (Served served = Served.over(leader);
+                    Client client = Client.connect(served.address())) {
+                client.cluster().replace(dead, "n4", address);
+                try (Concord _ = opening.join()) {
+                    assertEquals(before + 2, leader.status().commitIndex(), "joint, then new");
+                    List<String> ids = client.cluster().members().stream().map(Member::id).toList();
+                    assertEquals("n4", ids.getLast());
+                    assertFalse(ids.contains(dead));
+                }
+            }
+        }
+    }
+}
