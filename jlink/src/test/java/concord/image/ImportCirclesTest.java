@@ -48,7 +48,7 @@ class ImportCirclesTest {
                 circles(imports()));
     }
 
-    /// The root packages of `core` and `cli` hold both the entry point, which uses the subpackages,
+    /// The root package of `core` holds both the entry point, which uses the subpackages,
     /// and the types that those use.
     @Test
     void between_packages() throws IOException {
@@ -58,18 +58,15 @@ class ImportCirclesTest {
                                 "core core.audit core.auth core.backup core.command",
                                 "core.engine.memory core.face core.guard core.machine",
                                 "core.member core.observe core.query core.request core.snapshot",
-                                "core.spi core.store core.value core.watch"),
-                        names(
-                                "cli cli.audit cli.cert cli.cluster cli.completion cli.doctor",
-                                "cli.etcd cli.remote cli.server")),
+                                "core.spi core.store core.value core.watch")),
                 circles(packageImports()));
     }
 
-    /// Finds the new circles that those through a root package would hide.
+    /// Finds the new circles that those through the root package would hide.
     @Test
-    void between_packages_below_the_roots() throws IOException {
+    void between_packages_below_the_root() throws IOException {
         Map<String, Set<String>> imports = packageImports();
-        imports.keySet().removeAll(names("core cli"));
+        imports.keySet().removeAll(names("core"));
         assertEquals(Set.of(names("core.audit core.auth core.spi core.value")), circles(imports));
     }
 

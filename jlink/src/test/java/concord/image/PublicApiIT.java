@@ -108,7 +108,7 @@ class PublicApiIT {
     @Test
     void error_and_exit_codes() throws IOException {
         Stream.of(ErrorCode.values()).forEach(code -> lines.add("error " + code));
-        Path exitCodes = classes("cli").resolve("concord/cli/ExitCode.class");
+        Path exitCodes = classes("cli").resolve("concord/cli/shell/ExitCode.class");
         for (var field : ClassFile.of().parse(exitCodes).fields()) {
             var code = field.findAttribute(Attributes.constantValue()).orElseThrow().constant();
             lines.add("exit " + code.constantValue() + " " + field.fieldName().stringValue());

@@ -1,5 +1,10 @@
 package concord.cli;
 
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Output;
+import concord.cli.shell.Release;
+import concord.cli.shell.Terminal;
 import concord.cli.audit.AuditCommands;
 import concord.cli.cert.GenerateCommand;
 import concord.cli.cluster.RecoverCommand;
@@ -8,14 +13,13 @@ import concord.cli.config.SettingOptions;
 import concord.cli.doctor.DoctorCommand;
 import concord.cli.etcd.EtcdCommand;
 import concord.cli.log.Log;
-import concord.cli.remote.AccessCommands;
-import concord.cli.remote.BackupCommands;
-import concord.cli.remote.ClusterCommands;
-import concord.cli.remote.Command;
-import concord.cli.remote.IndexCommands;
-import concord.cli.remote.LeaseCommands;
-import concord.cli.remote.RemoteCommands;
-import concord.cli.remote.Shell;
+import concord.cli.access.AccessCommands;
+import concord.cli.backup.BackupCommands;
+import concord.cli.cluster.ClusterCommands;
+import concord.cli.command.Command;
+import concord.cli.keys.IndexCommands;
+import concord.cli.keys.LeaseCommands;
+import concord.cli.shell.Shell;
 import concord.cli.server.ConsoleCommand;
 import concord.cli.server.StartCommand;
 import concord.core.Settings;
@@ -44,13 +48,13 @@ public final class Main {
     /// @param terminal where it writes
     /// @param environment the variables of the process
     /// @param directory where `concord.yaml` is looked for
-    Main(Terminal terminal, Map<String, String> environment, Path directory) {
+    public Main(Terminal terminal, Map<String, String> environment, Path directory) {
         this.terminal = terminal;
         this.environment = Map.copyOf(environment);
         this.directory = directory;
     }
 
-    /// Runs a command and ends the process with its [ExitCode].
+    /// Runs a command and ends the process with its [concord.cli.shell.ExitCode].
     public static void main(String[] arguments) {
         Log.keepUntilTheEnd();
         String screens = System.getProperty(SCREENS, "");
@@ -67,7 +71,7 @@ public final class Main {
     /// Runs a command.
     ///
     /// @return its exit code
-    int run(String... arguments) {
+    public int run(String... arguments) {
         return commands()
                 .setOut(writer(terminal.out()))
                 .setErr(writer(terminal.err()))

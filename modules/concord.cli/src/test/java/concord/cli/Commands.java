@@ -1,5 +1,7 @@
 package concord.cli;
 
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import concord.core.Concord;
@@ -14,19 +16,19 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Runs a server and `concord` commands in this process.
-final class Commands implements AutoCloseable {
+public final class Commands implements AutoCloseable {
 
     /// The result of a command.
     ///
     /// @param code the exit code
     /// @param out standard output
     /// @param err standard error
-    record Ended(int code, String out, String err) {
+    public record Ended(int code, String out, String err) {
 
         /// Asserts success.
         ///
         /// @return standard output, without the final line terminator
-        String ok() {
+        public String ok() {
             assertEquals(ExitCode.OK, code, err);
             assertEquals("", err);
             return out.stripTrailing();
@@ -35,7 +37,7 @@ final class Commands implements AutoCloseable {
         /// Asserts success with a notice.
         ///
         /// @return standard error
-        String warned() {
+        public String warned() {
             assertEquals(ExitCode.OK, code, err);
             return err.stripTrailing();
         }
@@ -43,7 +45,7 @@ final class Commands implements AutoCloseable {
         /// Asserts a failure.
         ///
         /// @return standard error
-        String failed() {
+        public String failed() {
             assertEquals(ExitCode.FAILED, code, () -> out + err);
             return err.stripTrailing();
         }
@@ -51,7 +53,7 @@ final class Commands implements AutoCloseable {
         /// Asserts a usage error.
         ///
         /// @return standard error
-        String refused() {
+        public String refused() {
             assertEquals(ExitCode.USAGE, code, () -> out + err);
             assertEquals("", out);
             return err.stripTrailing();
@@ -65,51 +67,51 @@ final class Commands implements AutoCloseable {
     private byte[] in = {};
     private boolean screen;
 
-    Commands(Path directory, Settings settings) {
+    public Commands(Path directory, Settings settings) {
         this(directory, Concord.inMemory(settings));
     }
 
     /// Serves a member and takes ownership of it.
-    Commands(Path directory, Concord member) {
+    public Commands(Path directory, Concord member) {
         this.member = member;
         this.served = Served.over(member);
         this.directory = directory;
         environment.put("CONCORD_ENDPOINT", served.address());
     }
 
-    Concord member() {
+    public Concord member() {
         return member;
     }
 
     /// Where the server listens.
-    String address() {
+    public String address() {
         return served.address();
     }
 
     /// Sets an environment variable.
-    Commands with(String variable, String value) {
+    public Commands with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
     /// Sets standard input for the following commands.
-    Commands typing(byte[] bytes) {
+    public Commands typing(byte[] bytes) {
         in = bytes.clone();
         return this;
     }
 
     /// Sets standard input for the following commands, in UTF-8.
-    Commands typing(String text) {
+    public Commands typing(String text) {
         return typing(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Makes the following commands write to a terminal.
-    Commands onScreen() {
+    public Commands onScreen() {
         screen = true;
         return this;
     }
 
-    Ended run(String... arguments) {
+    public Ended run(String... arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         Terminal terminal =

@@ -1,5 +1,7 @@
 package concord.cli;
 
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,6 +1,6 @@
 package concord.fuzz;
 
-import concord.cli.remote.ImportTarget;
+import concord.cli.data.ImportTarget;
 import concord.core.machine.BackupTarget;
 import concord.core.machine.CommandTarget;
 import concord.core.machine.QueryTarget;

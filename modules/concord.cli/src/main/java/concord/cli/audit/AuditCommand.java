@@ -1,8 +1,8 @@
 package concord.cli.audit;
 
-import concord.cli.ExitCode;
-import concord.cli.HelpOption;
-import concord.cli.Terminal;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Terminal;
 import concord.cli.config.Configuration;
 import concord.cli.config.ConfigurationFile;
 import concord.core.ConcordException;

@@ -1,6 +1,6 @@
 package concord.cli.audit;
 
-import concord.cli.Terminal;
+import concord.cli.shell.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package concord.cli.audit;
 
-import concord.cli.ExitCode;
+import concord.cli.shell.ExitCode;
 import concord.core.ConcordException;
 import concord.core.audit.AuditTrail;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package concord.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import concord.cli.ExitCode;
+import concord.cli.shell.ExitCode;
 import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.audit.AuditQuery;

@@ -2,7 +2,7 @@ package concord.cli.audit;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import concord.cli.ExitCode;
+import concord.cli.shell.ExitCode;
 import concord.core.audit.AuditStatistics;
 import concord.core.audit.AuditTrail;
 import java.util.Map;

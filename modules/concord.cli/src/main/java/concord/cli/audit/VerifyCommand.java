@@ -3,7 +3,7 @@ package concord.cli.audit;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import concord.cli.ExitCode;
+import concord.cli.shell.ExitCode;
 import concord.core.audit.AuditAnchor;
 import concord.core.audit.AuditTrail;
 import concord.core.audit.AuditVerdict;

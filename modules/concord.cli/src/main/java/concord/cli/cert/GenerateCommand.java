@@ -1,12 +1,12 @@
 package concord.cli.cert;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.ExitCode;
-import concord.cli.HelpOption;
-import concord.cli.Terminal;
-import concord.cli.remote.Answer;
-import concord.cli.remote.OutputGoneException;
-import concord.cli.remote.UsageException;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Terminal;
+import concord.cli.shell.Answer;
+import concord.cli.shell.OutputGoneException;
+import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

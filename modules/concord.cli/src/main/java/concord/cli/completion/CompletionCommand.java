@@ -1,9 +1,9 @@
 package concord.cli.completion;
 
-import concord.cli.ExitCode;
-import concord.cli.remote.Command;
-import concord.cli.remote.Shell;
-import concord.cli.remote.UsageException;
+import concord.cli.shell.ExitCode;
+import concord.cli.command.Command;
+import concord.cli.shell.Shell;
+import concord.cli.shell.UsageException;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;

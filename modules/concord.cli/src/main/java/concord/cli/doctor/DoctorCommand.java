@@ -1,13 +1,13 @@
 package concord.cli.doctor;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.ExitCode;
+import concord.cli.shell.ExitCode;
 import concord.cli.config.SettingOptions;
-import concord.cli.remote.Answer;
-import concord.cli.remote.Call;
-import concord.cli.remote.Command;
-import concord.cli.remote.Shell;
-import concord.cli.remote.Table;
+import concord.cli.shell.Answer;
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.shell.Shell;
+import concord.cli.shell.Table;
 import concord.core.Setting;
 import concord.core.Settings;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package concord.cli.doctor;
 
-import concord.cli.remote.Call;
+import concord.cli.command.Call;
 import concord.core.ConcordException;
 import concord.tls.ClientTls;
 import concord.tls.TlsFile;

@@ -1,6 +1,6 @@
 package concord.cli.doctor;
 
-import concord.cli.Release;
+import concord.cli.shell.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package concord.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import concord.cli.remote.WebAddress;
+import concord.cli.command.WebAddress;
 import concord.core.ConcordException;
 import concord.core.Value;
 import java.io.IOException;

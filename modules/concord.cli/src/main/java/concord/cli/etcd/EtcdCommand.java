@@ -1,9 +1,9 @@
 package concord.cli.etcd;
 
-import concord.cli.ExitCode;
-import concord.cli.HelpOption;
-import concord.cli.Release;
-import concord.cli.Terminal;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Release;
+import concord.cli.shell.Terminal;
 import concord.cli.config.Configuration;
 import concord.cli.etcd.Translation.Assignment;
 import concord.cli.log.Log;

@@ -1,11 +1,11 @@
 package concord.cli.server;
 
-import concord.cli.ExitCode;
-import concord.cli.remote.Call;
-import concord.cli.remote.Command;
-import concord.cli.remote.Shell;
-import concord.cli.remote.UsageException;
-import concord.cli.remote.WebAddress;
+import concord.cli.shell.ExitCode;
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.shell.Shell;
+import concord.cli.shell.UsageException;
+import concord.cli.command.WebAddress;
 import concord.client.Endpoint;
 import concord.core.ConcordException;
 import concord.core.spi.ConsoleProvider;

@@ -1,8 +1,8 @@
 package concord.cli.server;
 
-import concord.cli.ExitCode;
-import concord.cli.Release;
-import concord.cli.Terminal;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Release;
+import concord.cli.shell.Terminal;
 import concord.cli.doctor.DataOwner;
 import concord.core.Concord;
 import concord.core.ConcordException;

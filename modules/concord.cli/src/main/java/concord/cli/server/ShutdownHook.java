@@ -2,8 +2,8 @@ package concord.cli.server;
 
 import static java.lang.System.Logger.Level.INFO;
 
-import concord.cli.ExitCode;
-import concord.cli.Terminal;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import java.time.Duration;
 import java.util.List;
 

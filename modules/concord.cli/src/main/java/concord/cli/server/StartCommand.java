@@ -1,7 +1,7 @@
 package concord.cli.server;
 
-import concord.cli.HelpOption;
-import concord.cli.Terminal;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Terminal;
 import concord.cli.config.SettingOptions;
 import concord.cli.log.Log;
 import concord.core.ConcordException;

@@ -1,0 +1,325 @@
+package concord.cli.backup;
+
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.command.Run;
+import concord.cli.command.ServerOptions;
+import concord.cli.shell.Answer;
+import concord.cli.shell.Shell;
+import concord.cli.shell.Table;
+import concord.cli.shell.UsageException;
+import com.fasterxml.jackson.core.JsonGenerator;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
+import concord.core.Backup;
+import concord.core.Backups;
+import concord.core.ConcordException;
+import concord.core.Restored;
+import concord.core.Status;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.OptionalInt;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `backup create`, `list`, `verify`, `restore`, `cleanup`.
+public final class BackupCommands {
+
+    private static final String DIRECTORY = "DIRECTORY";
+    private static final String BACKUP = "BACKUP";
+    private static final String REVISION = "REVISION";
+    private static final String FORCE = "--force";
+    private static final String KEEP_COUNT = "--keep-count";
+    private static final String KEEP_DAYS = "--keep-days";
+    private static final String WHICH =
+            "A local file, or the name of a backup on the server (see 'concord backup list').";
+
+    private BackupCommands() {}
+
+    /// Returns the `backup` subcommands.
+    public static List<CommandSpec> all(Shell shell) {
+        return List.of(
+                create(shell),
+                list(shell),
+                verify(shell),
+                restore(shell),
+                continueAbove(shell),
+                cleanup(shell));
+    }
+
+    private static CommandSpec create(Shell shell) {
+        return Command.ofServer(shell, "create", "Creates a backup of the whole store.")
+                .optionalParameter(
+                        DIRECTORY,
+                        "Local directory to save it in. Default: store it on the server.")
+                .note("The backup captures a single revision and does not block writes.")
+                .example("concord backup create")
+                .example("concord backup create /var/backups/concord")
+                .runs(BackupCommands::create);
+    }
+
+    private static int create(Call call) throws IOException {
+        Backups backups = backups(call);
+        var here = call.optionalParameter(DIRECTORY).map(call.shell()::file);
+        Backup made = here.isPresent() ? backups.create(here.get()) : backups.create();
+        String where =
+                here.map(directory -> directory.resolve(made.name()).toString())
+                        .orElse(made.name());
+        call.answer()
+                .tell(
+                        "%s: revision %d, %d keys, %d bytes"
+                                .formatted(where, made.revision(), made.keys(), made.bytes()),
+                        json -> write(json, made));
+        return ExitCode.OK;
+    }
+
+    private static CommandSpec list(Shell shell) {
+        return Command.ofServer(shell, "list", "Lists the backups stored on the server.")
+                .note(
+                        "Each server stores its own backups. With several endpoints, only one is"
+                                + " queried.")
+                .example("concord backup list")
+                .runs(BackupCommands::list);
+    }
+
+    private static int list(Call call) throws IOException {
+        List<Backup> backups = backups(call).list();
+        String member = call.client().status().node();
+        Terminal terminal = call.shell().terminal();
+        if (terminal.errIsScreen() || ServerOptions.endpoints(call).contains(",")) {
+            terminal.complain("listing the backups of member " + member + " only");
+        }
+        call.answer()
+                .tell(
+                        table(backups),
+                        json -> {
+                            Answer.objects(json, "backups", backups, BackupCommands::write);
+                            json.writeStringField("member", member);
+                        });
+        return ExitCode.OK;
+    }
+
+    private static Table table(List<Backup> backups) {
+        Table table = Table.of("NAME", "REVISION", "KEYS", "BYTES", "CREATED", "NODE");
+        for (Backup backup : backups) {
+            table.row(
+                    backup.name(),
+                    backup.problem().isPresent() ? "-" : backup.revision(),
+                    backup.problem().isPresent() ? "-" : backup.keys(),
+                    backup.bytes(),
+                    backup.createdAt().truncatedTo(ChronoUnit.SECONDS),
+                    backup.problem().map(problem -> "unusable: " + problem).orElse(backup.node()));
+        }
+        return table;
+    }
+
+    private static void write(JsonGenerator json, Backup backup) throws IOException {
+        json.writeStringField("name", backup.name());
+        json.writeNumberField("bytes", backup.bytes());
+        json.writeStringField("created_at", backup.createdAt().toString());
+        if (backup.problem().isPresent()) {
+            json.writeStringField("problem", backup.problem().get());
+            return;
+        }
+        json.writeStringField("cluster", backup.cluster());
+        json.writeStringField("node", backup.node());
+        json.writeStringField("release", backup.release());
+        json.writeNumberField("revision", backup.revision());
+        json.writeStringField("log_time", backup.logTime().toString());
+        json.writeNumberField("keys", backup.keys());
+        json.writeStringField("state_hash", backup.stateHash());
+    }
+
+    private static CommandSpec verify(Shell shell) {
+        return Command.ofServer(
+                        shell, "verify", "Reads a backup in full and verifies its checksums.")
+                .parameter(BACKUP, WHICH)
+                .example("concord backup verify concord_backup_20260131T235959Z.backup")
+                .runs(BackupCommands::verify);
+    }
+
+    private static int verify(Call call) throws IOException {
+        Backup whole;
+        try {
+            whole = checked(call);
+        } catch (ConcordException.InvalidRequest e) {
+            return refused(call, e);
+        }
+        call.answer()
+                .tell(
+                        "intact: revision %d, %d keys, created %s"
+                                .formatted(
+                                        whole.revision(),
+                                        whole.keys(),
+                                        whole.logTime().truncatedTo(ChronoUnit.SECONDS)),
+                        json -> write(json, whole));
+        return ExitCode.OK;
+    }
+
+    /// Reports an invalid backup. If the file exists, this is a failure rather than a usage error.
+    private static int refused(Call call, ConcordException.InvalidRequest e) throws IOException {
+        String name = call.parameter(BACKUP);
+        if (Files.isRegularFile(call.shell().file(name))
+                || backups(call).list().stream().anyMatch(kept -> kept.name().equals(name))) {
+            return Run.failed(call, e);
+        }
+        throw e;
+    }
+
+    private static Backup checked(Call call) throws IOException {
+        Backups backups = backups(call);
+        Path file = call.shell().file(call.parameter(BACKUP));
+        if (!Files.isRegularFile(file)) {
+            return backups.verify(call.parameter(BACKUP));
+        }
+        return backups.verify(file);
+    }
+
+    private static CommandSpec restore(Shell shell) {
+        return Command.ofServer(shell, "restore", "Replaces the whole store with a backup.")
+                .parameter(BACKUP, WHICH)
+                .flag(FORCE, "Skips the confirmation prompt.")
+                .note(
+                        "The restore is atomic across all members. It also replaces tokens and"
+                                + " roles, so the token used for this command may stop working.")
+                .example("concord backup restore concord_backup_20260131T235959Z.backup")
+                .example("concord backup restore --force /var/backups/concord/my.backup")
+                .runs(BackupCommands::restore);
+    }
+
+    private static int restore(Call call) throws IOException {
+        try {
+            return restore(call, backups(call));
+        } catch (ConcordException.InvalidRequest e) {
+            return refused(call, e);
+        }
+    }
+
+    private static int restore(Call call, Backups backups) throws IOException {
+        if (!call.flag(FORCE)) {
+            Backup backup = checked(call);
+            if (!isWanted(call, backup)) {
+                call.shell()
+                        .terminal()
+                        .complain("nothing was changed; --force skips the confirmation");
+                return ExitCode.FAILED;
+            }
+        }
+        Restored restored = restored(call, backups);
+        call.answer()
+                .tell(
+                        "restored: %d keys, now at revision %d"
+                                .formatted(restored.keys(), restored.revision()),
+                        json -> {
+                            json.writeNumberField("revision", restored.revision());
+                            json.writeNumberField("keys", restored.keys());
+                            json.writeObjectFieldStart("backup");
+                            write(json, restored.backup());
+                            json.writeEndObject();
+                        });
+        return ExitCode.OK;
+    }
+
+    private static Restored restored(Call call, Backups backups) throws IOException {
+        Path file = call.shell().file(call.parameter(BACKUP));
+        if (!Files.isRegularFile(file)) {
+            return backups.restore(call.parameter(BACKUP));
+        }
+        return backups.restore(file);
+    }
+
+    private static boolean isWanted(Call call, Backup backup) throws IOException {
+        Status now = call.client().status();
+        Terminal terminal = call.shell().terminal();
+        terminal.err()
+                .print(
+                        """
+                        This replaces all %d keys at revision %d, and all tokens and \
+                        roles, with the %d keys of cluster %s at %s. Type yes to \
+                        continue: \
+                        """
+                                .formatted(
+                                        now.keys(),
+                                        now.revision(),
+                                        backup.keys(),
+                                        backup.cluster(),
+                                        backup.logTime().truncatedTo(ChronoUnit.SECONDS)));
+        terminal.err().flush();
+        var typed =
+                new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8));
+        String line = typed.readLine();
+        if (line == null || !terminal.errIsScreen()) {
+            terminal.err().println(); // end the prompt's line
+        }
+        return line != null && line.strip().equals("yes");
+    }
+
+    private static CommandSpec continueAbove(Shell shell) {
+        return Command.ofServer(
+                        shell, "continue-above", "Continues above the revisions of a lost store.")
+                .parameter(REVISION, "Its last known revision; 0 is enough for an empty store.")
+                .note(
+                        "Fencing tokens and lease ids then do not repeat. The content stays, and"
+                                + " the history is compacted. A restore does this by itself.")
+                .example("concord backup continue-above 0")
+                .runs(BackupCommands::continueAbove);
+    }
+
+    private static int continueAbove(Call call) throws IOException {
+        long known = call.numberParameter(REVISION);
+        long revision = call.client().backups().continueAbove(known);
+        call.answer()
+                .tell("revision " + revision, json -> json.writeNumberField("revision", revision));
+        return ExitCode.OK;
+    }
+
+    private static CommandSpec cleanup(Shell shell) {
+        return Command.ofServer(shell, "cleanup", "Deletes old backups stored on the server.")
+                .option(KEEP_COUNT, "N", "Keeps the newest N backups, regardless of age.")
+                .option(KEEP_DAYS, "N", "Keeps all backups of the last N days.")
+                .note(
+                        "A backup is deleted only if neither option keeps it. Without the options,"
+                                + " the server's retention settings apply.")
+                .example("concord backup cleanup --keep-count 10 --keep-days 30")
+                .runs(BackupCommands::cleanup);
+    }
+
+    private static int cleanup(Call call) throws IOException {
+        OptionalInt count = call.count(KEEP_COUNT, 0);
+        OptionalInt days = call.count(KEEP_DAYS, 0);
+        if (count.isPresent() != days.isPresent()) {
+            throw new UsageException(
+                    "specify both " + KEEP_COUNT + " and " + KEEP_DAYS + ", or neither");
+        }
+        Backups backups = backups(call);
+        List<Backup> deleted =
+                count.isPresent()
+                        ? backups.cleanup(count.getAsInt(), Duration.ofDays(days.getAsInt()))
+                        : backups.cleanup();
+        if (deleted.isEmpty() && !call.answer().isJson()) {
+            call.answer().line("no backups to delete");
+        } else {
+            call.answer().tell(table(deleted), json -> writeNames(json, deleted));
+        }
+        return ExitCode.OK;
+    }
+
+    private static void writeNames(JsonGenerator json, List<Backup> deleted) throws IOException {
+        json.writeArrayFieldStart("deleted");
+        for (Backup backup : deleted) {
+            json.writeString(backup.name());
+        }
+        json.writeEndArray();
+    }
+
+    /// Returns the backup API, with progress shown on a terminal.
+    private static Backups backups(Call call) throws IOException {
+        return new BackupsWithProgress(call.client().backups(), call.shell().terminal());
+    }
+}

@@ -1,0 +1,2 @@
+/// The commands for backups.
+package concord.cli.backup;

@@ -1,0 +1,2 @@
+/// `concord bench`.
+package concord.cli.bench;

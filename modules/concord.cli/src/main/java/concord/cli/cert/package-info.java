@@ -1,0 +1,2 @@
+/// `concord cert`: certificates for development.
+package concord.cli.cert;

@@ -1,0 +1,299 @@
+package concord.cli.cluster;
+
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.command.ReachabilityCheck;
+import concord.cli.command.Run;
+import concord.cli.command.ServerOptions;
+import concord.cli.shell.Answer;
+import concord.cli.shell.ElapsedTimeDisplay;
+import concord.cli.shell.Shell;
+import concord.cli.shell.Table;
+import concord.cli.shell.UsageException;
+import com.fasterxml.jackson.core.JsonGenerator;
+import concord.cli.shell.ExitCode;
+import concord.client.Client;
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.Member;
+import concord.core.Status;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `cluster status`, `members`, `add`, `remove`, `replace`, `transfer`.
+public final class ClusterCommands {
+
+    private static final String MEMBER = "MEMBER";
+    private static final String OLD = "OLD";
+    private static final String NEW = "NEW";
+
+    private record Asked(String endpoint, Status status) {}
+
+    /// A member to be added.
+    private record Joining(String id, String address) {
+
+        static Joining of(String label, String text) {
+            int at = text.indexOf('@');
+            if (at < 1 || at == text.length() - 1) {
+                throw new UsageException(
+                        label + " is '" + text + "'; it must look like n4@10.0.0.4:7000");
+            }
+            return new Joining(text.substring(0, at), text.substring(at + 1));
+        }
+    }
+
+    private ClusterCommands() {}
+
+    /// Returns the `cluster` subcommands that use a server.
+    public static List<CommandSpec> all(Shell shell) {
+        return List.of(
+                status(shell),
+                members(shell),
+                add(shell),
+                remove(shell),
+                replace(shell),
+                transfer(shell));
+    }
+
+    private static CommandSpec status(Shell shell) {
+        return Command.ofServer(shell, "status", "Prints the status of each endpoint.")
+                .note("Fails if any endpoint is unreachable or not ready.")
+                .example("concord cluster status")
+                .example(
+                        "concord cluster status --endpoint"
+                                + " http://h1:4000,http://h2:4000,http://h3:4000")
+                .runs(ClusterCommands::status);
+    }
+
+    private static int status(Call call) throws IOException {
+        List<Asked> answered = new ArrayList<>();
+        boolean failed = false;
+        for (String endpoint : ServerOptions.endpoints(call).split(",", -1)) {
+            try (Client client = call.client(endpoint)) {
+                ReachabilityCheck.check(endpoint);
+                Status status = client.status();
+                answered.add(new Asked(endpoint, status));
+                failed |= !status.ready();
+            } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
+                failed = true;
+                call.shell().terminal().complain(String.valueOf(e.getMessage()));
+            }
+        }
+        if (answered.isEmpty()) {
+            call.shell().terminal().complain(Run.START_ONE);
+            return ExitCode.FAILED;
+        }
+        call.answer()
+                .tell(
+                        table(answered),
+                        json -> Answer.objects(json, "servers", answered, ClusterCommands::write));
+        return failed ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    private static Table table(List<Asked> answered) {
+        Table table =
+                Table.of(
+                        "ENDPOINT",
+                        "NODE",
+                        "ROLE",
+                        "LEADER",
+                        "TERM",
+                        "COMMITTED",
+                        "APPLIED",
+                        "REVISION",
+                        "KEYS",
+                        "BYTES",
+                        "SERVES");
+        for (Asked asked : answered) {
+            Status status = asked.status();
+            table.row(
+                    asked.endpoint(),
+                    status.node(),
+                    status.role(),
+                    status.leader().orElse("-"),
+                    status.term(),
+                    status.commitIndex(),
+                    status.appliedIndex(),
+                    status.revision(),
+                    status.keys(),
+                    status.bytes(),
+                    status.ready() ? "yes" : "no: " + status.problem().orElse("reason unknown"));
+        }
+        return table;
+    }
+
+    private static void write(JsonGenerator json, Asked asked) throws IOException {
+        json.writeStringField("endpoint", asked.endpoint());
+        write(json, asked.status());
+    }
+
+    private static void write(JsonGenerator json, Status status) throws IOException {
+        json.writeStringField("node", status.node());
+        json.writeStringField("role", status.role().toString());
+        if (status.leader().isPresent()) {
+            json.writeStringField("leader", status.leader().get());
+        } else {
+            json.writeNullField("leader");
+        }
+        json.writeNumberField("term", status.term());
+        json.writeNumberField("commit_index", status.commitIndex());
+        json.writeNumberField("applied_index", status.appliedIndex());
+        json.writeBooleanField("ready", status.ready());
+        if (status.problem().isPresent()) {
+            json.writeStringField("problem", status.problem().get());
+        }
+        json.writeNumberField("revision", status.revision());
+        json.writeNumberField("keys", status.keys());
+        json.writeNumberField("bytes", status.bytes());
+    }
+
+    private static CommandSpec members(Shell shell) {
+        return Command.ofServer(shell, "members", "Lists the members, as reported by the leader.")
+                .example("concord cluster members")
+                .runs(ClusterCommands::members);
+    }
+
+    private static int members(Call call) throws IOException {
+        Cluster cluster = call.client().cluster();
+        Cluster.Identity identity = cluster.identity();
+        List<Member> members = cluster.members();
+        Table table = Table.of("ID", "ROLE", "ADDRESS", "BEHIND");
+        for (Member member : members) {
+            table.row(
+                    member.id(),
+                    member.role(),
+                    member.address().isEmpty() ? "-" : member.address(),
+                    member.lagEntries() < 0 ? "unknown" : member.lagEntries());
+        }
+        call.answer()
+                .tell(
+                        table,
+                        json -> {
+                            json.writeObjectFieldStart("cluster");
+                            json.writeStringField("name", identity.name());
+                            json.writeStringField("id", identity.id());
+                            json.writeEndObject();
+                            Answer.objects(json, "members", members, ClusterCommands::write);
+                        });
+        return ExitCode.OK;
+    }
+
+    private static void write(JsonGenerator json, Member member) throws IOException {
+        json.writeStringField("id", member.id());
+        if (member.address().isEmpty()) {
+            json.writeNullField("address");
+        } else {
+            json.writeStringField("address", member.address());
+        }
+        json.writeStringField("role", member.role().toString());
+        if (member.lagEntries() < 0) {
+            json.writeNullField("lag_entries");
+        } else {
+            json.writeNumberField("lag_entries", member.lagEntries());
+        }
+    }
+
+    private static CommandSpec add(Shell shell) {
+        return Command.ofServer(shell, "add", "Adds a running member that is waiting to join.")
+                .parameter(MEMBER, "Node id and Raft address, such as n4@10.0.0.4:7000.")
+                .note("Waits until the member has caught up, which may take minutes.")
+                .example("concord cluster add n4@10.0.0.4:7000")
+                .runs(ClusterCommands::add);
+    }
+
+    private static int add(Call call) throws IOException {
+        Joining joining = Joining.of(MEMBER, call.parameter(MEMBER));
+        try (ElapsedTimeDisplay _ =
+                new ElapsedTimeDisplay(call.shell().terminal(), joining.id() + " is catching up")) {
+            call.client().cluster().add(joining.id(), joining.address());
+        }
+        return done(call, "added " + joining.id() + " to the cluster", "added", joining.id());
+    }
+
+    private static int done(Call call, String text, String field, String id) throws IOException {
+        call.answer().tell(text, json -> json.writeStringField(field, id));
+        return ExitCode.OK;
+    }
+
+    private static CommandSpec remove(Shell shell) {
+        return Command.ofServer(shell, "remove", "Removes a member, which then stops.")
+                .parameter(MEMBER, "Node id of the member.")
+                .example("concord cluster remove n4")
+                .runs(call -> {
+                    String id = call.parameter(MEMBER);
+                    call.client().cluster().remove(id);
+                    return done(call, "removed " + id + " from the cluster", "removed", id);
+                });
+    }
+
+    private static CommandSpec replace(Shell shell) {
+        return Command.ofServer(
+                        shell, "replace", "Replaces a member, running or lost, with a new one.")
+                .parameter(OLD, "Node id of the member to remove.")
+                .parameter(
+                        NEW,
+                        "Node id and Raft address of the new member, such as n4@10.0.0.4:7000. It"
+                                + " must be running and waiting to join.")
+                .note(
+                        "The new member catches up, which may take minutes. One change then makes"
+                                + " it a voter and removes the old member, which stops.")
+                .example("concord cluster replace n2 n4@10.0.0.4:7000")
+                .runs(ClusterCommands::replace);
+    }
+
+    private static int replace(Call call) throws IOException {
+        String old = call.parameter(OLD);
+        Joining joining = Joining.of(NEW, call.parameter(NEW));
+        Cluster cluster = call.client().cluster();
+        try (ElapsedTimeDisplay _ =
+                new ElapsedTimeDisplay(
+                        call.shell().terminal(), "replacing " + old + " with " + joining.id())) {
+            cluster.replace(old, joining.id(), joining.address());
+        } catch (ConcordException e) {
+            if (isHalfDone(cluster, old, joining)) {
+                call.shell()
+                        .terminal()
+                        .complain(
+                                ("%s was added, but %s is still a member; remove it with 'concord"
+                                                        + " cluster")
+                                                .formatted(joining.id(), old)
+                                        + " remove "
+                                        + old
+                                        + "'");
+            }
+            throw e;
+        }
+        call.answer()
+                .tell(
+                        "replaced " + old + " with " + joining.id(),
+                        json -> {
+                            json.writeStringField("added", joining.id());
+                            json.writeStringField("removed", old);
+                        });
+        return ExitCode.OK;
+    }
+
+    private static boolean isHalfDone(Cluster cluster, String old, Joining joining) {
+        try {
+            List<Member> members = cluster.members();
+            return members.stream().anyMatch(it -> it.address().equals(joining.address()))
+                    && members.stream().anyMatch(it -> it.id().equals(old))
+                    && members.stream().anyMatch(it -> it.id().equals(joining.id()));
+        } catch (ConcordException e) {
+            return false; // unknown
+        }
+    }
+
+    private static CommandSpec transfer(Shell shell) {
+        return Command.ofServer(shell, "transfer", "Transfers leadership to a member.")
+                .parameter(MEMBER, "Node id of the new leader.")
+                .example("concord cluster transfer n2")
+                .runs(call -> {
+                    String id = call.parameter(MEMBER);
+                    call.client().cluster().transfer(id);
+                    return done(call, id + " is now the leader", "leader", id);
+                });
+    }
+}

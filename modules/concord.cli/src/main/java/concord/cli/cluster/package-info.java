@@ -1,0 +1,2 @@
+/// The commands for members, and recovery after a lost majority.
+package concord.cli.cluster;

@@ -1,0 +1,2 @@
+/// Reads settings from options, variables and `concord.yaml`.
+package concord.cli.config;

@@ -1,0 +1,223 @@
+package concord.cli.data;
+
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.shell.Progress;
+import concord.cli.shell.UsageException;
+import concord.cli.shell.ExitCode;
+import concord.cli.data.etcd.Copy;
+import concord.cli.data.etcd.Follower;
+import concord.cli.data.etcd.Gateway;
+import concord.cli.data.etcd.Source;
+import concord.cli.data.etcd.Source.Position;
+import concord.client.Endpoint;
+import concord.core.ConcordException;
+import concord.core.DeleteRange;
+import concord.core.Range;
+import concord.core.Txn;
+import concord.tls.ClientTls;
+import concord.tls.TlsFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/// `import --from-etcd`: copies a running etcd.
+final class EtcdImport {
+
+    static final String FROM = "--from-etcd";
+
+    private static final String FOLLOW = "--follow";
+    private static final String REPLACE = "--replace";
+    private static final String USER = "--etcd-user";
+    private static final String CA = "--etcd-ca";
+    private static final String CERT = "--etcd-cert";
+    private static final String KEY = "--etcd-key";
+    private static final String PASSWORD = "ETCDCTL_PASSWORD";
+
+    /// The options that need [#FROM].
+    static final List<String> OPTIONS = List.of(FOLLOW, REPLACE, USER, CA, CERT, KEY);
+
+    private final Call call;
+    private final boolean dryRun;
+    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
+
+    EtcdImport(Call call) {
+        this.call = call;
+        this.dryRun = call.flag(ImportCommand.DRY_RUN);
+    }
+
+    static Command on(Command command) {
+        return command.option(FROM, "URL", "Copies a running etcd; several URLs for failover.")
+                .flag(FOLLOW, "Keeps applying etcd's changes. Ctrl+C catches up and ends.")
+                .flag(REPLACE, "First deletes Concord's keys: all, or those with --prefix.")
+                .option(USER, "NAME", "User of etcd, with the password in " + PASSWORD + ".")
+                .option(CA, "FILE", "CA certificates (PEM) to verify etcd with.")
+                .option(CERT, "FILE", "Client certificate (PEM) for etcd.")
+                .option(KEY, "FILE", "Private key (PEM) of that certificate.");
+    }
+
+    int run() throws IOException, InterruptedException {
+        call.atMostOneOf(FOLLOW, ImportCommand.DRY_RUN);
+        call.atMostOneOf(FROM, ImportCommand.IF_ABSENT);
+        Range range = Range.prefix(call.option(ImportCommand.PREFIX).orElse(""));
+        List<Endpoint> urls =
+                Stream.of(call.option(FROM).orElseThrow().split(",", -1)).map(this::url).toList();
+        try (Gateway etcd = new Gateway(urls, tls(), login(), call.shell().terminal()::complain)) {
+            Source source = new Source(etcd, range);
+            Position start = source.head();
+            makeRoom(source);
+            if (!dryRun) {
+                continueAbove(call, start.revision());
+            }
+            exitCode.complete(copy(source, start));
+            return exitCode.join();
+        } finally {
+            exitCode.complete(ExitCode.FAILED);
+        }
+    }
+
+    /// Keeps etcd's revisions, which its clients hold as fencing tokens and watch positions, from
+    /// repeating. The keys are still worth importing without an admin token or to an older server.
+    static void continueAbove(Call call, long revision) throws IOException {
+        try {
+            var _ = call.client().backups().continueAbove(revision);
+        } catch (ConcordException e) {
+            call.shell()
+                    .terminal()
+                    .complain(
+                            ("revisions may repeat those of etcd (%s); before its clients connect,"
+                                            + " run 'concord backup continue-above %d'")
+                                    .formatted(e.getMessage(), revision));
+        }
+    }
+
+    /// A copy over an earlier one would keep the keys that etcd has deleted since.
+    private void makeRoom(Source source) throws IOException, InterruptedException {
+        long existing = call.store().count(source.range());
+        if (existing > 0 && !call.flag(REPLACE)) {
+            throw new IOException(
+                    "nothing was imported: Concord already has "
+                            + existing
+                            + " keys in that range; narrow it with --prefix, or delete them with "
+                            + REPLACE);
+        }
+        if (existing > 0 && !dryRun) {
+            if (source.isSameAs(call.store())) {
+                throw new IOException(
+                        "nothing was changed: "
+                                + FROM
+                                + " is a port of the target itself; give etcd's URL");
+            }
+            call.store().txn(Txn.of(new DeleteRange(source.range(), false)));
+        }
+    }
+
+    private int copy(Source source, Position start) throws InterruptedException {
+        try (Copy copy = new Copy(source, call.store(), dryRun)) {
+            Copy.Loaded loaded;
+            try (Progress bar = new Progress(call.shell().terminal(), "import", start.keys())) {
+                loaded = copy.load(start.revision(), bar::at);
+            }
+            if (call.flag(FOLLOW)) {
+                Follower follower = new Follower(source, copy, start, at -> tell("following", at));
+                stopOnSignal(follower);
+                tell(loaded, start);
+                tell("complete", follower.run());
+            } else {
+                tell(loaded, start);
+            }
+            return ExitCode.OK;
+        } catch (IOException | ConcordException e) {
+            String next =
+                    dryRun ? "" : "\nthe copy may be incomplete; import again with " + REPLACE;
+            call.shell().terminal().complain(e.getMessage() + next);
+            return ExitCode.FAILED;
+        }
+    }
+
+    /// A signal is the normal end, so the exit code reports the copy rather than the signal.
+    private void stopOnSignal(Follower follower) {
+        Runnable stop =
+                () -> {
+                    if (!exitCode.isDone()) {
+                        follower.stop();
+                        Runtime.getRuntime().halt(exitCode.join());
+                    }
+                };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop));
+    }
+
+    private void tell(Copy.Loaded loaded, Position at) throws IOException {
+        String done = dryRun ? "would be imported" : "and " + loaded.leases() + " leases imported";
+        String text =
+                "%d keys %s at etcd revision %d".formatted(loaded.keys(), done, at.revision());
+        call.answer()
+                .tell(
+                        text + ImportCommand.more(loaded.expired(), "have expired"),
+                        json -> {
+                            json.writeNumberField("imported", loaded.keys());
+                            json.writeNumberField("expired", loaded.expired());
+                            json.writeNumberField("leases", loaded.leases());
+                            json.writeNumberField("etcd_revision", at.revision());
+                        });
+    }
+
+    private void tell(String state, Position at) throws IOException {
+        call.answer()
+                .tell(
+                        "%s: %d keys at etcd revision %d"
+                                .formatted(state, at.keys(), at.revision()),
+                        json -> {
+                            json.writeStringField("state", state);
+                            json.writeNumberField("keys", at.keys());
+                            json.writeNumberField("etcd_revision", at.revision());
+                        });
+    }
+
+    private Endpoint url(String text) {
+        String scheme = call.flag(CA) || call.flag(CERT) ? "https://" : "http://";
+        String url = (text.contains("://") ? "" : scheme) + text.strip();
+        try {
+            return Endpoint.of(url, url.startsWith("https") ? 443 : 80);
+        } catch (ConcordException.InvalidRequest e) {
+            // Without the text, which may hold a password.
+            throw new UsageException(
+                    FROM
+                            + " takes URLs such as http://127.0.0.1:2379, without a user or a path"
+                            + (url.matches("https.*_.*")
+                                    ? "; with https, the host must not have '_'"
+                                    : ""));
+        }
+    }
+
+    private SSLContext tls() {
+        if (call.flag(CERT) != call.flag(KEY)) {
+            throw new UsageException(CERT + " and " + KEY + " must be used together");
+        }
+        return ClientTls.context(
+                file(CA),
+                file(CERT).map(cert -> new ClientTls.Own(cert, file(KEY).orElseThrow())),
+                System.getLogger("concord"));
+    }
+
+    private Optional<TlsFile> file(String option) {
+        return call.file(option).map(path -> new TlsFile(option, path));
+    }
+
+    /// Also accepts etcdctl's `NAME:PASSWORD`.
+    private Optional<Gateway.Login> login() {
+        return call.option(USER)
+                .map(user -> {
+                    String[] parts = user.split(":", 2);
+                    String password =
+                            parts.length == 2 ? parts[1] : call.shell().environment().get(PASSWORD);
+                    if (password == null) {
+                        throw new UsageException(USER + " needs a password; set " + PASSWORD);
+                    }
+                    return new Gateway.Login(parts[0], password);
+                });
+    }
+}

@@ -1,0 +1,156 @@
+package concord.cli.data;
+
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.command.Input;
+import concord.cli.keys.EntryFields;
+import concord.cli.keys.Globs;
+import concord.cli.shell.Answer;
+import concord.cli.shell.Progress;
+import concord.cli.shell.Shell;
+import concord.cli.shell.Table;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
+import concord.core.Entry;
+import concord.core.Range;
+import concord.core.Store;
+import concord.core.Value;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `export`: writes entries as JSON Lines, CSV or a plain object, for `import`.
+public final class ExportCommand {
+
+    private static final String FILE = "FILE";
+    private static final String PREFIX = "--prefix";
+    private static final String FORCE = "--force";
+    private static final String CSV = "--csv";
+    private static final String OBJECT = "--object";
+
+    private ExportCommand() {}
+
+    public static CommandSpec spec(Shell shell) {
+        return Command.ofServer(shell, "export", "Exports entries to a file as JSON Lines.")
+                .parameter(FILE, "Output file, or '-' for standard output.")
+                .option(PREFIX, "PREFIX", "Only keys with this prefix. Default: all keys.")
+                .flag(CSV, "Writes CSV, for spreadsheets.")
+                .flag(OBJECT, "Writes one JSON object, without the prefix and without TTLs.")
+                .flag(FORCE, "Overwrites an existing file.")
+                .reads()
+                .note(
+                        "All entries are read at one revision. The file appears only when it is"
+                                + " complete. Leases, indexes, tokens and roles are not exported;"
+                                + " use 'concord backup create' for those.")
+                .example("concord export all.jsonl")
+                .example("concord export - --prefix config/ | jq .key")
+                .example("concord export prices.csv --csv --prefix prices/")
+                .runs(ExportCommand::export);
+    }
+
+    private static int export(Call call) throws IOException {
+        call.atMostOneOf(CSV, OBJECT);
+        Range range = Range.prefix(call.option(PREFIX).orElse(""));
+        String name = call.parameter(FILE);
+        if (name.equals(Input.STANDARD)) {
+            write(call, call.store(), range, call.answer()::line, _ -> {});
+            return ExitCode.OK;
+        }
+        Path file = call.shell().file(name).toAbsolutePath();
+        if (Files.exists(file) && !call.flag(FORCE)) {
+            throw new FileAlreadyExistsException(
+                    file.toString(), null, "already exists; overwrite it with " + FORCE);
+        }
+        Store store = call.store();
+        long count =
+                Files.exists(file) && !Files.isRegularFile(file)
+                        ? into(call, store, range, file) // never replace a pipe or device
+                        : replace(call, store, range, file.toFile().getCanonicalFile().toPath());
+
+        call.answer()
+                .tell(
+                        "%d keys in %s".formatted(count, name),
+                        json -> {
+                            json.writeNumberField("exported", count);
+                            json.writeStringField("file", name);
+                        });
+        return ExitCode.OK;
+    }
+
+    private static long replace(Call call, Store store, Range range, Path file) throws IOException {
+        Path unfinished =
+                Files.createTempFile(
+                        Optional.ofNullable(file.getParent()).orElseThrow(), ".export", ".part");
+        unfinished.toFile().deleteOnExit(); // Ctrl-C skips the cleanup below
+        try {
+            long count = into(call, store, range, unfinished);
+            if (Files.exists(file)) {
+                Files.setPosixFilePermissions(unfinished, Files.getPosixFilePermissions(file));
+            }
+            Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+            return count;
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    private static long into(Call call, Store store, Range range, Path file) throws IOException {
+        Terminal terminal = call.shell().terminal();
+        long total = terminal.errIsScreen() ? store.count(range) : 0; // counting scans the range
+        try (Progress progress = new Progress(terminal, "export", total);
+                BufferedWriter out = Files.newBufferedWriter(file, StandardOpenOption.WRITE)) {
+            return write(call, store, range, line -> out.append(line).append('\n'), progress::at);
+        }
+    }
+
+    private static long write(
+            Call call, Store store, Range range, Table.Lines out, LongConsumer progress)
+            throws IOException {
+        long count = 0;
+        try (Stream<Entry> entries = store.stream(range)) {
+            if (call.flag(CSV)) {
+                out.line(CsvCells.row(CsvCells.COLUMNS));
+            } else if (call.flag(OBJECT)) {
+                out.line("{");
+            }
+            for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
+                String line = line(call, all.next());
+                out.line(call.flag(OBJECT) && all.hasNext() ? line + "," : line);
+                progress.accept(++count);
+            }
+        }
+        if (call.flag(OBJECT)) {
+            out.line("}");
+        }
+        Globs.explainIfNone(call, call.option(PREFIX), count);
+        return count;
+    }
+
+    private static String line(Call call, Entry entry) throws IOException {
+        if (call.flag(OBJECT)) {
+            return field(entry, call.option(PREFIX).orElse(""));
+        }
+        return call.flag(CSV)
+                ? CsvCells.row(entry)
+                : Answer.object(json -> EntryFields.write(json, entry));
+    }
+
+    private static String field(Entry entry, String prefix) throws IOException {
+        Optional<String> key = entry.key().text();
+        if (key.isEmpty() || !entry.value().isJson()) {
+            throw new IOException(
+                    "a plain object cannot hold the raw bytes of '%s'; export without %s"
+                            .formatted(Table.clean(entry.key()), OBJECT));
+        }
+        return "  " + Value.of(key.get().substring(prefix.length())) + ": " + entry.value();
+    }
+}

@@ -1,0 +1,2 @@
+/// `concord import` and `concord export`, and their file formats.
+package concord.cli.data;

@@ -1,0 +1,139 @@
+package concord.cli.keys;
+
+import concord.cli.command.Call;
+import concord.cli.command.Command;
+import concord.cli.shell.Shell;
+import concord.core.recipe.Lock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `lock`: runs a program while holding a distributed lock.
+public final class LockCommand {
+
+    private static final String NAME = "NAME";
+    private static final String COMMAND = "COMMAND";
+    private static final String WAIT = "--wait";
+    private static final String TTL = "--ttl";
+    private static final Duration DEFAULT_TTL = Duration.ofSeconds(15);
+
+    /// `EX_TEMPFAIL` from `sysexits.h`, the conventional "try again later" under cron and systemd.
+    private static final int NOT_HELD = 75;
+
+    /// The grace period for the program to terminate.
+    private static final long PATIENCE_SECONDS = 10;
+
+    private LockCommand() {}
+
+    public static CommandSpec spec(Shell shell) {
+        return Command.ofServer(shell, "lock", "Runs a program while holding a distributed lock.")
+                .option(
+                        WAIT,
+                        "TIME",
+                        "How long to wait for the lock, such as 0 or 10m. Default: indefinitely.")
+                .option(
+                        TTL,
+                        "TIME",
+                        "How long the lock stays held if this machine fails. Default: 15s.")
+                .parameter(NAME, "Lock name.")
+                .parameters(COMMAND, "The program and its arguments.")
+                .takesTheRest()
+                .note(
+                        "Exits with the program's exit code, or with 75 if the lock was not"
+                                + " acquired in time or was lost. If the lock is lost, the program"
+                                + " is asked to terminate. CONCORD_LOCK_TOKEN passes the program a"
+                                + " fencing token, a number that increases with each acquisition.")
+                .example("concord lock nightly-report ./report --all")
+                .example("concord lock --wait 0 backup tar -czf backup.tgz data")
+                .runs(LockCommand::lock);
+    }
+
+    private static int lock(Call call) throws IOException, InterruptedException {
+        String name = call.parameter(NAME);
+        Lock lock =
+                new Lock(call.store(), name, call.time(TTL).orElse(DEFAULT_TTL))
+                        .as(call.parameters(COMMAND).getFirst()); // arguments may be secrets
+        Optional<Lock.Held> free =
+                lock.acquire(call.time(WAIT).orElse(Duration.ofSeconds(Long.MAX_VALUE)));
+        if (free.isEmpty()) {
+            call.shell()
+                    .terminal()
+                    .complain(
+                            "cannot acquire the lock '"
+                                    + name
+                                    + "'"
+                                    + lock.holder()
+                                            .filter(it -> !it.isEmpty())
+                                            .map(it -> ": it is held for '" + it + "'")
+                                            .orElse(""));
+            return NOT_HELD;
+        }
+        try (Lock.Held held = free.get()) {
+            int code = run(call, held);
+            if (held.isHeld()) {
+                return code;
+            }
+        }
+        call.shell()
+                .terminal()
+                .complain(
+                        "the lock '"
+                                + name
+                                + "' was lost: no server responded within its time to live, or"
+                                + " its key was removed. The program was asked to terminate");
+        return NOT_HELD;
+    }
+
+    private static int run(Call call, Lock.Held held) throws IOException, InterruptedException {
+        List<String> command = call.parameters(COMMAND);
+        ProcessBuilder builder =
+                new ProcessBuilder(command)
+                        .directory(call.shell().directory().toAbsolutePath().toFile())
+                        .inheritIO();
+        builder.environment().put("CONCORD_LOCK_TOKEN", Long.toString(held.token()));
+        Process process = builder.start();
+        // Terminate the program with this process, so that it does not run without the lock.
+        Thread atExit =
+                new Thread(() -> {
+                    end(process);
+                    held.close();
+                });
+        Runtime.getRuntime().addShutdownHook(atExit);
+        var over = new CountDownLatch(1);
+        held.onLost(over::countDown);
+        var _ = process.onExit().thenRun(over::countDown);
+        over.await();
+        end(process);
+        int code = process.waitFor();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException e) {
+            atExit.join(); // the hook is already running
+        }
+        return code;
+    }
+
+    /// Terminates a running program and its descendants, which would go on without the lock: a
+    /// shell does not pass the signal on.
+    private static void end(Process process) {
+        if (!process.isAlive()) {
+            return;
+        }
+        List<ProcessHandle> all =
+                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        all.forEach(ProcessHandle::destroy);
+        CompletableFuture.allOf(
+                        all.stream()
+                                .map(ProcessHandle::onExit)
+                                .toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        all.forEach(ProcessHandle::destroyForcibly);
+    }
+}

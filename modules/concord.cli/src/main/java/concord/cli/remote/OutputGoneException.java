@@ -1,9 +1,0 @@
-package concord.cli.remote;
-
-import java.io.IOException;
-
-/// Thrown when standard output is a closed pipe.
-public final class OutputGoneException extends IOException {
-
-    private static final long serialVersionUID = 1L;
-}

@@ -1,0 +1,73 @@
+package concord.cli.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ImportedValuesTest {
+
+    /// Returns the values of a file, each prefixed with its starting line.
+    private static List<String> values(byte[] file) throws Exception {
+        ImportSource values = ImportSource.of(new ByteArrayInputStream(file));
+        List<String> all = new ArrayList<>();
+        for (byte[] json = values.next(); json != null; json = values.next()) {
+            all.add(values.line() + " " + new String(json, StandardCharsets.UTF_8));
+        }
+        return all;
+    }
+
+    private static List<String> values(String text) throws Exception {
+        return values(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void a_line_each(String end) throws Exception {
+        assertEquals(
+                List.of("1 {\"a\":\"}\\\"\"}", "3 {\"b\":[{}]}", "4 {\"c\":", "5 {\"d\":4} x"),
+                values(
+                        String.join(
+                                end,
+                                "\ufeff{\"a\":\"}\\\"\"}",
+                                "",
+                                " {\"b\":[{}]}",
+                                "{\"c\":",
+                                "{\"d\":4} x")));
+    }
+
+    @Test
+    void over_several_lines_or_in_an_array() throws Exception {
+        List<String> expected = List.of("1 {\n \"a\":1\n}", "4 {\"b\":2}");
+
+        assertEquals(expected, values("{\n \"a\":1\n}\n{\"b\":2}\n"));
+        assertEquals(expected, values("[{\n \"a\":1\n},\n{\"b\":2}\n]\n"));
+        assertEquals(
+                List.of("1 {\"a\":1}", "1 {\"b\":2}", "1 3"), values("[{\"a\":1},{\"b\":2},3]"));
+        assertEquals(List.of(), values("[]"));
+        assertEquals(List.of(), values(" \n"));
+    }
+
+    @Test
+    void what_follows_on_the_first_line_belongs_to_it() throws Exception {
+        assertEquals(List.of("1 {\"a\":1} {\"b\":2}"), values("{\"a\":1} {\"b\":2}\n"));
+        assertEquals(List.of("1 nonsense", "2 {}"), values("nonsense\n{}"));
+    }
+
+    @Test
+    void compressed_by_gzip() throws Exception {
+        var file = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(file)) {
+            gzip.write("{\"a\":1}\n{\"b\":2}\n".getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertEquals(List.of("1 {\"a\":1}", "2 {\"b\":2}"), values(file.toByteArray()));
+    }
+}
