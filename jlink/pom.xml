@@ -99,7 +99,7 @@
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-testkit</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -11,13 +11,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /// A minimal HTTP client for exercising the image.
-final class HttpApi implements AutoCloseable {
+public final class HttpApi implements AutoCloseable {
 
     /// A response.
     ///
     /// @param status the HTTP status
     /// @param body the body
-    record Answer(int status, String body) {}
+    public record Answer(int status, String body) {}
 
     private final URI base;
     private final HttpClient client =
@@ -27,29 +27,29 @@ final class HttpApi implements AutoCloseable {
                     .build();
 
     /// @param server the server's URL
-    HttpApi(URI server) {
+    public HttpApi(URI server) {
         this.base = server.resolve("/api/v1/");
     }
 
-    Answer put(String key, String json) {
+    public Answer put(String key, String json) {
         return send(
                 request("kv/" + key)
                         .header("Content-Type", "application/json")
                         .PUT(BodyPublishers.ofString("{\"value\":" + json + "}")));
     }
 
-    Answer put(String key, byte[] raw) {
+    public Answer put(String key, byte[] raw) {
         return send(
                 request("kv/" + key)
                         .header("Content-Type", "application/octet-stream")
                         .PUT(BodyPublishers.ofByteArray(raw)));
     }
 
-    Answer get(String key) {
+    public Answer get(String key) {
         return send(request("kv/" + key).GET());
     }
 
-    Answer delete(String key) {
+    public Answer delete(String key) {
         return send(request("kv/" + key).DELETE());
     }
 
@@ -57,7 +57,7 @@ final class HttpApi implements AutoCloseable {
         return send(request("health").GET());
     }
 
-    Answer status() {
+    public Answer status() {
         return send(request("status").GET());
     }
 

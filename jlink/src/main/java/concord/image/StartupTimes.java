@@ -1,5 +1,6 @@
 package concord.image;
 
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
 public final class StartupTimes {
 
     private record Candidate(String name, Path image, long bytes, String options) {
-        Server run(Path directory, String... arguments) {
-            return Server.run(
+        ServerProcess run(Path directory, String... arguments) {
+            return ServerProcess.run(
                     image.resolve("bin/concord"),
                     directory,
                     Map.of("CONCORD_JAVA_OPTS", options),
@@ -83,7 +84,7 @@ public final class StartupTimes {
     private static Trial trial(Candidate candidate) throws IOException {
         try (Scratch scratch = Scratch.make()) {
             long start = System.nanoTime();
-            try (Server server = candidate.run(scratch.path(), "start", "--http-port=0")) {
+            try (ServerProcess server = candidate.run(scratch.path(), "start", "--http-port=0")) {
                 put(server);
                 long serverNanos = System.nanoTime() - start;
                 long residentBytes = residentBytes(server.pid());
@@ -101,7 +102,7 @@ public final class StartupTimes {
     private static long cluster(Candidate candidate, Scratch scratch) throws IOException {
         List<Integer> ports = freePorts();
         String all = "n0@127.0.0.1:%d,n1@127.0.0.1:%d,n2@127.0.0.1:%d".formatted(ports.toArray());
-        List<Server> members = new ArrayList<>();
+        List<ServerProcess> members = new ArrayList<>();
         long start = System.nanoTime();
         try {
             for (int i = 0; i < ports.size(); i++) {
@@ -132,7 +133,7 @@ public final class StartupTimes {
         }
     }
 
-    private static void put(Server server) {
+    private static void put(ServerProcess server) {
         try (HttpApi api = new HttpApi(server.address())) {
             HttpApi.Answer answer = api.put("first", "1");
             if (answer.status() != 200) {

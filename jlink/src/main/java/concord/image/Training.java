@@ -1,5 +1,6 @@
 package concord.image;
 
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +42,10 @@ public final class Training {
     }
 
     private void exercise() {
-        try (Server server = recorded("start", "--http-port=0")) {
+        try (ServerProcess server = recorded("start", "--http-port=0")) {
             String endpoint = "--endpoint=" + server.address();
-            try (Server put = recorded("put", "training", "1", endpoint);
-                    Server list = recorded("list", "-o", "json", endpoint);
+            try (ServerProcess put = recorded("put", "training", "1", endpoint);
+                    ServerProcess list = recorded("list", "-o", "json", endpoint);
                     HttpApi api = new HttpApi(server.address())) {
                 expect(200, api.health());
                 expect(200, api.put("http", "{\"round\":1,\"text\":\"ü\"}"));
@@ -58,7 +59,7 @@ public final class Training {
         }
     }
 
-    private Server recorded(String... arguments) {
+    private ServerProcess recorded(String... arguments) {
         Path classes = directory.resolve(arguments[0] + ".classes");
         classLists.add(classes);
         return run("-XX:DumpLoadedClassList=" + classes.getFileName(), arguments);
@@ -77,7 +78,7 @@ public final class Training {
         String options =
                 "-Xshare:dump -XX:+AOTClassLinking"
                         + " -XX:SharedClassListFile=classes -XX:SharedArchiveFile=cache";
-        try (Server dump = run(options, "start")) {
+        try (ServerProcess dump = run(options, "start")) {
             dump.succeed();
         }
         Path cache = directory.resolve("cache");
@@ -86,8 +87,8 @@ public final class Training {
     }
 
     /// The options name files relative to the directory: the launcher splits them at blanks.
-    private Server run(String options, String... arguments) {
-        return Server.run(
+    private ServerProcess run(String options, String... arguments) {
+        return ServerProcess.run(
                 concord,
                 directory,
                 Map.of("CONCORD_JAVA_OPTS", "-XX:TieredStopAtLevel=1 " + options),

@@ -1,5 +1,6 @@
 package concord.image;
 
+import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,8 +50,8 @@ class AotCacheIT {
     /// @return whether it used the cache
     private boolean startsAndSaysNothing(String options) throws IOException {
         Path jvmLog = directory.resolve("jvm.log");
-        try (Server server =
-                Server.run(
+        try (ServerProcess server =
+                ServerProcess.run(
                         copy.resolve("bin/concord"),
                         directory,
                         Map.of("CONCORD_JAVA_OPTS", options + " -Xlog:class+load:file=" + jvmLog),
@@ -58,7 +59,7 @@ class AotCacheIT {
             try (HttpApi api = new HttpApi(server.address())) {
                 assertEquals(200, api.put("k", "1").status());
             }
-            Server.End end = server.terminate().end();
+            ServerProcess.End end = server.terminate().end();
             assertEquals(0, end.code());
             assertTrue(end.err().lines().allMatch(line -> line.contains("Z INFO  ")), end.err());
             assertTrue(end.out().startsWith("Concord "), end.out());
@@ -74,8 +75,8 @@ class AotCacheIT {
     @Test
     void aCommandFindsItsClassesInTheSameCache() throws IOException {
         Path jvmLog = directory.resolve("jvm.log");
-        try (Server server = Image.start(directory)) {
-            Server.run(
+        try (ServerProcess server = Image.start(directory)) {
+            ServerProcess.run(
                             copy.resolve("bin/concord"),
                             directory,
                             Map.of("CONCORD_JAVA_OPTS", "-Xlog:class+load:file=" + jvmLog),

@@ -1,5 +1,6 @@
 package concord.image;
 
+import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,12 +38,12 @@ class ImageSizeIT {
         }
         assertFalse(Files.readString(small.resolve("legal/README")).contains("concord.console"));
         Path concord = small.resolve("bin/concord");
-        try (Server server = run(concord, "start", "--http-port=0", "--audit-enabled=true");
+        try (ServerProcess server = run(concord, "start", "--http-port=0", "--audit-enabled=true");
                 HttpApi api = new HttpApi(server.address())) {
-            Server.End put = run(concord, "put", "k", "7", "--endpoint=" + server.address()).end();
+            ServerProcess.End put = run(concord, "put", "k", "7", "--endpoint=" + server.address()).end();
             assertEquals("", put.err());
             assertEquals(200, api.get("k").status());
-            Server.End end = server.terminate().end();
+            ServerProcess.End end = server.terminate().end();
             assertEquals(0, end.code());
             assertTrue(end.err().lines().allMatch(line -> line.contains("Z INFO  ")), end.err());
         }
@@ -50,21 +51,21 @@ class ImageSizeIT {
 
     @Test
     void theSmallImageOverwritesNoFolderAndTakesNoUnknownModule() {
-        Server.End taken = link(directory.toString()).end();
+        ServerProcess.End taken = link(directory.toString()).end();
         assertEquals(2, taken.code());
         assertTrue(taken.err().contains("exists. Remove it"), taken.err());
 
-        Server.End unknown = link("new", "etcd").end();
+        ServerProcess.End unknown = link("new", "etcd").end();
         assertEquals(2, unknown.code());
         assertTrue(unknown.err().contains("unknown module 'etcd'"), unknown.err());
     }
 
-    private Server link(String... arguments) {
+    private ServerProcess link(String... arguments) {
         return run(Image.ROOT.resolve("scripts/small-image"), arguments);
     }
 
-    private Server run(Path program, String... arguments) {
-        return Server.run(program, directory, Map.of(), List.of(arguments));
+    private ServerProcess run(Path program, String... arguments) {
+        return ServerProcess.run(program, directory, Map.of(), List.of(arguments));
     }
 
     private static void assertAtMost(long limit, Path image) throws IOException {

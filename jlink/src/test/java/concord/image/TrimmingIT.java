@@ -1,5 +1,6 @@
 package concord.image;
 
+import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -142,7 +143,7 @@ class TrimmingIT {
                         Probe.class.getName()));
         line.addAll(arguments);
         Path home = onImage ? Image.PATH : Path.of(System.getProperty("java.home"));
-        Server.End end = Server.run(home.resolve("bin/java"), directory, Map.of(), line).end();
+        ServerProcess.End end = ServerProcess.run(home.resolve("bin/java"), directory, Map.of(), line).end();
         assertEquals(0, end.code(), end.err());
         return end.out();
     }

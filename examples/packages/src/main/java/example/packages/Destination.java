@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A store that documents are loaded into.
-interface Destination extends AutoCloseable {
+public interface Destination extends AutoCloseable {
 
     /// Returns the value stored under a key.
     CompletableFuture<Optional<Value>> get(String key);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A server, accessed through its HTTP API with one connection per in-flight request.
-final class HttpDestination implements Destination {
+public final class HttpDestination implements Destination {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final URI server;
@@ -22,7 +22,7 @@ final class HttpDestination implements Destination {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /// @param server `http://127.0.0.1:4000`
-    HttpDestination(URI server) {
+    public HttpDestination(URI server) {
         this.server = server;
     }
 

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the documents that are missing, so running it again resumes an interrupted load.
-final class Loader {
+public final class Loader {
 
     /// Receives the outcome for each document, on the loader's thread.
-    interface Listener {
+    public interface Listener {
         /// The document was already stored.
         void there(Document document);
 
@@ -33,14 +33,14 @@ final class Loader {
     private final Listener listener;
 
     /// @param window the maximum number of in-flight requests
-    Loader(Destination destination, int window, Listener listener) {
+    public Loader(Destination destination, int window, Listener listener) {
         this.destination = destination;
         this.window = window;
         this.listener = listener;
     }
 
     /// @throws CompletionException if a request fails, after all in-flight requests have completed
-    void load(List<Document> documents) {
+    public void load(List<Document> documents) {
         List<Document> missing = new ArrayList<>();
         pipeline(
                 documents,

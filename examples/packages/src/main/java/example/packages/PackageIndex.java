@@ -16,7 +16,7 @@ import java.util.Map;
 ///
 /// Each package is a stanza of `Field: text` lines, terminated by an empty line. A line that starts
 /// with a space continues the previous field.
-final class PackageIndex {
+public final class PackageIndex {
 
     private final Map<String, Document> documents = new LinkedHashMap<>();
     private Map<String, String> stanza = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class PackageIndex {
 
     /// Returns one document per package, keyed `package/<name>/<version>`, with its fields as
     /// strings. Of duplicates, the first is used.
-    static List<Document> read(Path file) throws IOException {
+    public static List<Document> read(Path file) throws IOException {
         PackageIndex index = new PackageIndex();
         // Not Files.newBufferedReader, which throws at a byte that is not UTF-8.
         try (BufferedReader lines =

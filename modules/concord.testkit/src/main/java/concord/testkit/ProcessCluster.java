@@ -1,5 +1,6 @@
 package concord.testkit;
 
+import java.util.ArrayList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -34,7 +35,6 @@ import java.util.stream.Collectors;
 public final class ProcessCluster implements AutoCloseable {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
     private record Ports(int http, int raft, int metrics) {}
 
@@ -42,7 +42,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final Path directory;
     private final List<String> options;
     private final Map<String, Ports> ports = new TreeMap<>();
-    private final Map<String, Process> running = new TreeMap<>();
+    private final Map<String, ServerProcess> running = new TreeMap<>();
     private final HttpClient client = HttpClient.newBuilder().connectTimeout(CALL_LIMIT).build();
 
     /// Starts the members and waits until all are ready.
@@ -85,7 +85,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     private void run(String id, Path program) {
         ProcessBuilder process =
-                new ProcessBuilder(
+                ServerProcess.prepare(new ArrayList<>(List.of(
                         program.toString(),
                         "start",
                         "--node-id",
@@ -105,17 +105,12 @@ public final class ProcessCluster implements AutoCloseable {
                         "--cluster-members",
                         ports.entrySet().stream()
                                 .map(each -> each.getKey() + "@127.0.0.1:" + each.getValue().raft)
-                                .collect(Collectors.joining(",")));
+                                .collect(Collectors.joining(",")))));
         process.command().addAll(options);
-        process.environment().keySet().removeIf(name -> name.matches("CONCORD_(?!JAVA_OPTS$).*"));
         process.redirectErrorStream(true);
         process.redirectOutput(
                 ProcessBuilder.Redirect.appendTo(directory.resolve(id + ".log").toFile()));
-        try {
-            running.put(id, process.start());
-        } catch (IOException e) {
-            throw new UncheckedIOException(program + " cannot be started", e);
-        }
+        running.put(id, ServerProcess.start(process));
     }
 
     private Ports of(String id) {
@@ -126,8 +121,8 @@ public final class ProcessCluster implements AutoCloseable {
         return found;
     }
 
-    private Process process(String id) {
-        Process process = running.get(id);
+    private ServerProcess process(String id) {
+        ServerProcess process = running.get(id);
         if (process == null) {
             throw new IllegalStateException(id + " is not running");
         }
@@ -160,7 +155,7 @@ public final class ProcessCluster implements AutoCloseable {
     ///
     /// @throws AssertionError on timeout, or if the process exits
     public void awaitReady(String id) {
-        Process process = process(id);
+        ServerProcess process = process(id);
         Await.until(
                 () -> id + " to serve; see " + directory.resolve(id + ".log"),
                 Await.PATIENCE,
@@ -169,7 +164,7 @@ public final class ProcessCluster implements AutoCloseable {
             throw new AssertionError(
                     id
                             + " ended with code "
-                            + process.exitValue()
+                            + process.end().code()
                             + ", see "
                             + directory.resolve(id + ".log"));
         }
@@ -219,29 +214,17 @@ public final class ProcessCluster implements AutoCloseable {
 
     /// Kills a member as `kill -9` does and waits until it is gone.
     public void kill(String id) {
-        awaitEnd(id, process(id).destroyForcibly());
+        process(id).kill().end();
+running.remove(id);
     }
 
     /// Stops a member gracefully with SIGTERM and waits for it to exit.
     ///
     /// @return its exit code
     public int stop(String id) {
-        Process process = process(id);
-        process.destroy();
-        awaitEnd(id, process);
-        return process.exitValue();
-    }
-
-    private void awaitEnd(String id, Process process) {
-        try {
-            if (!process.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new AssertionError(id + " did not exit");
-            }
-            running.remove(id);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while waiting for " + id + " to exit", e);
-        }
+        int code = process(id).terminate().end().code();
+        running.remove(id);
+        return code;
     }
 
     /// Restarts a killed or stopped member and waits until it is ready.
@@ -263,7 +246,7 @@ public final class ProcessCluster implements AutoCloseable {
     /// Kills all running members.
     @Override
     public void close() {
-        running.values().forEach(Process::destroyForcibly);
+        running.values().forEach(ServerProcess::kill);
         List.copyOf(running.keySet()).forEach(this::kill);
         client.close();
     }

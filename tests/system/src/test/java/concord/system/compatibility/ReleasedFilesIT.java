@@ -1,0 +1,97 @@
+package concord.system.compatibility;
+
+import concord.image.Image;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Store;
+import concord.core.Value;
+import concord.core.audit.AuditVerdict;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The files that each release stored open with the contents that the release itself read from
+/// them. `scripts/make-fixture` adds a release.
+class ReleasedFilesIT {
+
+    @TempDir Path directory;
+
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> files = Files.list(Image.ROOT.resolve("tests/system/src/test/fixtures"))) {
+            return files.sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void a_data_directory_opens_from_its_snapshot_and_log(Path release) throws IOException {
+        Fixture fixture = unpack(release);
+        try (Stream<Path> files = Files.walk(fixture.data())) {
+            assertTrue(
+                    files.anyMatch(file -> file.getFileName().toString().startsWith("snapshot.")));
+        }
+        try (Concord concord = fixture.open(false)) {
+            assertEquals(expected("contents.txt"), Fixture.contents(concord));
+            assertEquals(expected("history.txt"), Fixture.history(concord));
+            assertTokenWorks(concord, fixture);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void a_backup_is_restored(Path release) throws IOException {
+        Fixture fixture = unpack(release);
+        try (Concord concord = fixture.restore()) {
+            assertEquals(expected("restored.txt"), Fixture.contents(concord));
+            assertTokenWorks(concord, fixture);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void an_audit_trail_is_read_and_its_chain_continues(Path release) throws IOException {
+        try (Concord concord = unpack(release).open(true)) {
+            concord.store().put("after-the-upgrade", Value.of(true));
+
+            List<String> old = expected("audit.txt");
+            try (Stream<String> export = concord.access().audit().export()) {
+                List<String> lines = export.toList();
+                assertEquals(old, lines.subList(0, old.size()));
+                assertTrue(lines.stream().anyMatch(line -> line.contains("after-the-upgrade")));
+            }
+            AuditVerdict verdict = concord.access().audit().verify();
+            assertTrue(verdict.holds(), verdict::toString);
+        }
+    }
+
+    private static void assertTokenWorks(Concord concord, Fixture fixture) throws IOException {
+        Store store = concord.as(Files.readString(fixture.secret())).store();
+        assertTrue(store.get("user/log").isPresent());
+        assertThrows(ConcordException.Forbidden.class, () -> store.get("changing"));
+    }
+
+    private List<String> expected(String file) throws IOException {
+        return Files.readAllLines(directory.resolve(file));
+    }
+
+    private Fixture unpack(Path release) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(release);
+                Stream<Path> files = Files.walk(zip.getPath("/"))) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, directory.resolve(file.toString().substring(1)));
+            }
+        }
+        return new Fixture(directory);
+    }
+}

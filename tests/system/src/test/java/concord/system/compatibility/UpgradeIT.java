@@ -1,0 +1,174 @@
+package concord.system.compatibility;
+
+import concord.image.HttpApi;
+import concord.image.Image;
+import concord.testkit.ServerProcess;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.client.Client;
+import concord.core.Entry;
+import concord.core.Range;
+import concord.core.Value;
+import concord.testkit.Await;
+import concord.testkit.ProcessCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Three members of the last release are upgraded one by one while callers write.
+@Tag("long")
+@Tag("system")
+class UpgradeIT {
+
+    /// Leaders change when the test says so. Members compare their states all the time, and one
+    /// that differs stops; snapshots are frequent and small, so a member that was down gets one.
+    private static final List<String> OPTIONS =
+            List.of(
+                    "--raft-election-timeout=2s",
+                    "--cluster-check-interval=1s",
+                    "--snapshot-log-bytes=1MiB",
+                    "--history-revisions=100");
+
+    private static final Pattern FIRST_ENTRY = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
+    private static final Pattern APPLIED = Pattern.compile("\"applied_index\":(\\d+)");
+
+    @TempDir Path directory;
+
+    @Test
+    void nothing_that_was_acknowledged_is_lost_and_no_member_stops() throws Exception {
+        Path old = ReleasedImage.concord();
+        try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, OPTIONS);
+                Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
+            progress(callers);
+
+            // An old member leads an upgraded one.
+            cluster.awaitLeader();
+            transfer(old, cluster, "n1");
+            upgrade(cluster, "n2");
+            progress(callers);
+
+            // The new one leads, and an old one that was down gets its snapshot.
+            transfer(old, cluster, "n2");
+            long last = applied(cluster, "n3");
+            cluster.stop("n3");
+            transfer(old, cluster, "n1");
+            transfer(old, cluster, "n2"); // a new term closes the segment, so it can be purged
+            Await.until(
+                    () -> "the log of n2 to begin behind " + last,
+                    Image.PATIENCE,
+                    () -> {
+                        outgrow(cluster);
+                        return firstEntry("n2") > last + 1;
+                    });
+            cluster.restart("n3", old);
+            progress(callers);
+            upgrade(cluster, "n1");
+            progress(callers);
+
+            // The last old member leads the upgraded ones.
+            transfer(Image.CONCORD, cluster, "n3");
+            progress(callers);
+            transfer(Image.CONCORD, cluster, "n1");
+            upgrade(cluster, "n3");
+            progress(callers);
+
+            // An upgraded leader stops cleanly under load.
+            String leader = cluster.awaitLeader();
+            assertEquals(0, cluster.stop(leader), "the exit code of the leader " + leader);
+            cluster.restart(leader, Image.CONCORD);
+            progress(callers);
+
+            Set<String> written = new HashSet<>(callers.end());
+            System.out.println("upgraded one by one: " + callers);
+            for (String id : cluster.ids()) {
+                try (Client client = Client.connect(cluster.http(id).toString());
+                        Stream<Entry> entries =
+                                client.store().stream(Range.all().withoutValues())) {
+                    Set<String> lost = new HashSet<>(written);
+                    entries.forEach(entry -> lost.remove(entry.key().text().orElseThrow()));
+                    assertEquals(Set.of(), lost, id);
+                }
+            }
+            for (String id : cluster.ids()) {
+                assertEquals(0, cluster.stop(id), id);
+            }
+        }
+    }
+
+    /// Puts one key over and over: members keep as much log as their snapshot is large.
+    private static void outgrow(ProcessCluster cluster) {
+        byte[] noise = new byte[200_000];
+        new Random(1).nextBytes(noise);
+        try (Client client = Client.connect(cluster.http("n1").toString())) {
+            for (int i = 0; i < 20; i++) {
+                client.store().put("large", Value.raw(noise));
+            }
+        }
+    }
+
+    private static void upgrade(ProcessCluster cluster, String id) {
+        assertEquals(0, cluster.stop(id), id);
+        cluster.restart(id, Image.CONCORD);
+    }
+
+    /// Waits until callers of every kind have written more, with all members there.
+    private static void progress(Callers callers) {
+        int before = callers.count();
+        Await.until(
+                () -> "writes: " + callers, Image.PATIENCE, () -> callers.count() > before + 200);
+    }
+
+    /// Transfers leadership with the given version's command line.
+    private void transfer(Path concord, ProcessCluster cluster, String to) {
+        String any = cluster.http("n1").toString();
+        Await.until(
+                () -> to + " to lead",
+                Image.PATIENCE,
+                () -> {
+                    try (ServerProcess command =
+                            ServerProcess.run(
+                                    concord,
+                                    directory,
+                                    Map.of("CONCORD_ENDPOINT", any),
+                                    List.of("cluster", "transfer", to))) {
+                        return command.end().code() == 0 && cluster.awaitLeader().equals(to);
+                    }
+                });
+    }
+
+    private static long applied(ProcessCluster cluster, String id) {
+        URI member = cluster.http(id);
+        try (HttpApi api = new HttpApi(member)) {
+            Matcher index = APPLIED.matcher(api.status().body());
+            if (!index.find()) {
+                throw new AssertionError(api.status().body());
+            }
+            return Long.parseLong(index.group(1));
+        }
+    }
+
+    /// The index at which the log of a member begins.
+    private long firstEntry(String id) {
+        try (Stream<Path> files = Files.walk(directory.resolve(id).resolve("raft"))) {
+            return files.map(file -> FIRST_ENTRY.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .mapToLong(name -> Long.parseLong(name.group(1)))
+                    .min()
+                    .orElse(0);
+        } catch (IOException | java.io.UncheckedIOException e) {
+            return 0; // a segment was deleted during the walk
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package concord.system.manual;
+
+import concord.image.Image;
+import concord.testkit.ServerProcess;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.testkit.ShellExample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Checks the claims of `docs/embedding.md`. [concord.system.packaging.SamplesIT] runs its commands.
+class EmbeddingIT {
+
+    private static final Path PAGE = Image.ROOT.resolve("docs/embedding.md");
+    private static final Path PROJECT = Image.ROOT.resolve("examples/standalone");
+    private static final Pattern BLOCK =
+            Pattern.compile("^```(?:xml|java)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+
+    @TempDir Path directory;
+
+    @Test
+    void the_page_shows_what_the_project_has() throws IOException {
+        String files =
+                Files.readString(PROJECT.resolve("pom.xml"))
+                        + Files.readString(PROJECT.resolve("src/main/java/module-info.java"));
+        List<String> blocks =
+                BLOCK.matcher(Files.readString(PAGE)).results().map(it -> it.group(1)).toList();
+        assertEquals(3, blocks.size());
+        for (String block : blocks) {
+            assertTrue(squeezed(files).contains(squeezed(block)), block);
+        }
+    }
+
+    private static String squeezed(String text) {
+        return text.replaceAll("\\s+", "");
+    }
+
+    @Test
+    @Tag("long")
+    void the_documentation_of_the_api_is_made_without_a_warning() throws Exception {
+        Path script = Image.ROOT.resolve("scripts/api-docs").toAbsolutePath();
+        Path made = directory.resolve("docs");
+        assertEquals("", ShellExample.run(script + " " + made, directory));
+        assertTrue(Files.exists(made.resolve("concord.core/concord/core/Concord.html")));
+        assertTrue(Files.exists(made.resolve("concord.client/module-summary.html")));
+    }
+
+    @Test
+    void a_second_open_in_one_process_is_refused_and_leaves_the_directory_locked() {
+        Settings settings =
+                Settings.parse(
+                        Map.of(
+                                "data.dir",
+                                directory.resolve("data").toString(),
+                                "metrics.enabled",
+                                "false"));
+        try (var _ = Concord.open(settings)) {
+            var refused =
+                    assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(settings));
+            assertTrue(refused.toString().contains("in this process"), refused::toString);
+            try (ServerProcess other = Image.start(directory)) {
+                String error = other.end().err();
+                assertTrue(error.contains("is in use by another member (process"), error);
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package concord.system.manual;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.testkit.JavaExample;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The Java examples of the page on tests are one program that does what stands there.
+@Tag("long")
+class TestingDocumentTest {
+
+    @Test
+    void the_examples_do_what_the_page_says(@TempDir Path directory) throws Exception {
+        JavaExample example =
+                JavaExample.of(Path.of(System.getProperty("concord.root"), "docs", "testing.md"));
+
+        // Members that are cut off tell the log of it.
+        Path silence = Files.writeString(directory.resolve("silence"), "handlers=\n");
+
+        assertEquals(
+                example.expected(),
+                JavaExample.run(
+                        program(example.code()),
+                        directory,
+                        List.of(
+                                "--sun-misc-unsafe-memory-access=allow",
+                                "--enable-native-access=ALL-UNNAMED",
+                                "-Djava.util.logging.config.file=" + silence,
+                                "-cp",
+                                System.getProperty(
+                                        "surefire.test.class.path",
+                                        System.getProperty("java.class.path"))),
+                        directory.resolve("data").toString()));
+    }
+
+    private static String program(String examples) {
+        return """
+        import concord.core.*;
+        import concord.core.recipe.Lock;
+        import concord.testkit.*;
+        import java.nio.file.Path;
+        import java.time.*;
+        import java.util.List;
+
+        public class Program {
+            public static void main(String[] arguments) throws Exception {
+                Path directory = Path.of(arguments[0]);
+                var out = System.out;
+        %s
+            }
+        }
+        """
+                .formatted(examples);
+    }
+}

@@ -1,0 +1,226 @@
+package concord.system.packaging;
+
+import concord.image.Image;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.Entry;
+import concord.core.Range;
+import concord.core.Settings;
+import concord.core.Store;
+import concord.testkit.Await;
+import concord.testkit.JavaExample;
+import concord.testkit.ShellExample;
+import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Builds the sample applications outside the checkout, from the published jars and poms and an
+/// empty local repository, and runs them on the JDK in `JAVA21_HOME`.
+@Tag("long")
+@Timeout(600)
+@Tag("system")
+class SamplesIT {
+
+    private static final String COUNTED = "\"COUNT\",\"value\":[1-9]";
+    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[;0-9]*m");
+    private static final Pattern ARTIFACT =
+            Pattern.compile("<dependency>\\s*<groupId>dev.concord</groupId>\\s*<artifactId>(.*?)<");
+
+    @TempDir static Path directory;
+    @TempDir static Path published;
+
+    @Test
+    void every_artifact_is_in_the_bom() throws IOException {
+        Set<String> listed =
+                ARTIFACT.matcher(Files.readString(Image.ROOT.resolve("modules/bom/pom.xml")))
+                        .results()
+                        .map(it -> it.group(1))
+                        .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> there = new TreeSet<>();
+        try (Stream<Path> folders = Files.list(published.resolve("dev/concord"))) {
+            folders.map(it -> it.getFileName().toString()).forEach(there::add);
+        }
+        there.removeAll(Set.of("concord", "concord-bom", "thirdparty")); // poms
+        assertEquals(there, listed);
+    }
+
+    @Test
+    void a_plain_application_runs_on_the_module_path_and_the_class_path() throws Exception {
+        Path project = copy("examples/standalone", "plain");
+        for (ShellExample example : ShellExample.of(Image.ROOT.resolve("docs/embedding.md"))) {
+            example.assertPrinted(run(example.command(), project));
+        }
+        everyJarIsAModule(project.resolve("target/modules"));
+    }
+
+    @Test
+    void the_example_of_the_readme_prints_one_line() throws Exception {
+        Path project = copy("examples/standalone", "readme");
+        String example = JavaExample.of(Image.ROOT.resolve("README.md")).code();
+        Files.writeString(project.resolve("Hello.java"), example);
+        run("mvn -q package", project);
+        assertEquals("hello\n", run("java -cp 'target/modules/*' Hello.java", project));
+    }
+
+    @Test
+    void a_quarkus_application_keeps_its_data() throws Exception {
+        Path project = copy("examples/quarkus", "quarkus");
+        run("mvn -q package", project);
+        for (int visit = 1; visit <= 2; visit++) {
+            String printed = run("java -jar target/quarkus-app/quarkus-run.jar", project);
+            assertContains("Visit " + visit + ", counted by Concord \\d+\\.\\d+", printed);
+            assertContains("Member \\S+ is closed", printed);
+            assertFalse(
+                    printed.contains("raft.server."), printed); // Ratis lists its settings at INFO
+        }
+    }
+
+    @Test
+    void two_spring_boot_instances_cooperate_and_one_outlives_the_other() throws Exception {
+        Path project = copy("examples/spring-boot", "spring");
+        run("mvn -q package", project);
+        String members = Shop.members("first", "second", "third");
+        var settings = new HashMap<>(Shop.settings(project, "third", members));
+        settings.put("metrics.enabled", "false");
+        try (Shop first = Shop.start(project, "first", members);
+                Shop second = Shop.start(project, "second", members);
+                Concord third = Concord.open(Settings.parse(settings))) {
+            Store store = third.store();
+            for (Shop shop : List.of(first, second)) {
+                shop.await("GET /actuator/health/concord", "\"UP\"");
+                shop.await("GET /actuator/metrics/tasks.scheduled.execution", COUNTED);
+            }
+            Await.until("a report", () -> reports(store) > 0);
+
+            first.call("PUT /stock/tea?count=3");
+            assertContains(
+                    "\"key\":\"stock/tea\",\"value\":\\{\"count\":3}",
+                    second.call("GET /stock/tea"));
+            assertContains(COUNTED, second.call("GET /actuator/metrics/concord.operations"));
+            String quote = first.call("GET /quotes/tea");
+            assertContains("\"item\":\"tea\"", quote);
+            var _ = first.send("POST /stocktaking?seconds=3600");
+            Await.until("the lock", () -> store.count(Range.prefix("locks/stocktaking/")) == 1);
+            assertEquals("already running", second.call("POST /stocktaking?seconds=0"));
+
+            first.kill();
+
+            second.await("POST /stocktaking?seconds=0", "^done$");
+            assertEquals(quote, second.call("GET /quotes/tea"));
+            assertEquals(1, reports(store));
+            store.delete("shedlock/report"); // as if the hour had passed
+            Await.until("the next report", () -> reports(store) == 2);
+            second.await("GET /actuator/metrics/concord.ready", "\"value\":1");
+            assertContains("(?s)Graceful shutdown complete.*second: close", second.stop());
+        }
+    }
+
+    private static long reports(Store store) {
+        return store.get("report").map(Entry::version).orElse(0L);
+    }
+
+    private static void assertContains(String pattern, String text) {
+        assertTrue(Pattern.compile(pattern).matcher(text).find(), () -> pattern + " in " + text);
+    }
+
+    /// Returns the output of a command without colours, which Maven prints even when quiet.
+    private static String run(String command, Path project) throws Exception {
+        return COLOUR.matcher(ShellExample.run(here(command), project)).replaceAll("");
+    }
+
+    /// The jars that this build has made, and the poms above them, as `deploy` would publish them.
+    @BeforeAll
+    static void publish() throws Exception {
+        List<String> jars = new ArrayList<>();
+        for (String parent : List.of("modules/third-party", "modules")) {
+            try (Stream<Path> folders = Files.list(Image.ROOT.resolve(parent))) {
+                folders.filter(it -> Files.exists(it.resolve("pom.xml")))
+.filter(it -> !it.endsWith("bom") && !it.endsWith("third-party"))
+                        .map(it -> parent + "/" + it.getFileName())
+                        .forEach(jars::add);
+            }
+        }
+        deploy(List.of(".", "modules/bom", "modules/third-party"), "deploy:deploy");
+        deploy(jars, "jar:jar deploy:deploy");
+    }
+
+    private static void deploy(List<String> projects, String goals) throws Exception {
+        ShellExample.run(
+                "./build -q -Dquick -pl %s %s -DaltDeploymentRepository=test::%s"
+                        .formatted(String.join(",", projects), goals, published.toUri()),
+                Image.ROOT.toAbsolutePath());
+    }
+
+    /// Maven takes Concord from there, all else from where it is already, or from Maven Central.
+    private static String here(String command) throws IOException {
+        Path had = Path.of(System.getProperty("user.home"), ".m2/repository");
+        String repository = "<id>%s</id><url>%s</url><snapshots><enabled>%s</enabled></snapshots>";
+        String ofPlugins = repository.formatted("had", had.toUri(), "false");
+        Path settings =
+                Files.writeString(
+                        directory.resolve("settings.xml"),
+                        """
+                        <settings>
+                          <localRepository>%s</localRepository>
+                          <profiles><profile><id>test</id>
+                            <repositories>
+                              <repository>%s</repository>
+                              <repository>%s</repository>
+                            </repositories>
+                            <pluginRepositories>
+                              <pluginRepository>%s</pluginRepository>
+                            </pluginRepositories>
+                          </profile></profiles>
+                          <activeProfiles><activeProfile>test</activeProfile></activeProfiles>
+                        </settings>
+                        """
+                                .formatted(
+                                        directory.resolve("local"),
+                                        repository.formatted("test", published.toUri(), "true"),
+                                        ofPlugins,
+                                        ofPlugins));
+        Path java = Shop.jdk21();
+        return "export MAVEN_OPTS=\"-XX:TieredStopAtLevel=1 $MAVEN_OPTS\" JAVA_HOME="
+                + java
+                + "; "
+                + command.replace("mvn ", "mvn -B -s " + settings + " ")
+                        .replace("java ", java.resolve("bin/java") + " ");
+    }
+
+    private static void everyJarIsAModule(Path modules) {
+        var found = ModuleFinder.of(modules).findAll();
+        assertTrue(found.size() > 5, found::toString);
+        found.forEach(it -> assertFalse(it.descriptor().isAutomatic(), it::toString));
+    }
+
+    private static Path copy(String sample, String name) throws IOException {
+        Path from = Image.ROOT.resolve(sample);
+        Path to = directory.resolve(name);
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Path relative = from.relativize(file);
+                if (!relative.startsWith("target")) {
+                    Files.copy(file, to.resolve(relative.toString()));
+                }
+            }
+        }
+        return to;
+    }
+}

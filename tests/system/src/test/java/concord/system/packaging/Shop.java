@@ -1,0 +1,121 @@
+package concord.system.packaging;
+
+import concord.image.Image;
+import concord.testkit.ServerProcess;
+import static java.util.Objects.requireNonNull;
+
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A running instance of the Spring Boot sample. Requests are written as `GET /path`.
+final class Shop implements AutoCloseable {
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final ServerProcess process;
+    private final int port;
+
+    private Shop(ServerProcess process, int port) {
+        this.process = process;
+        this.port = port;
+    }
+
+    /// The JDK that the samples are built and run on.
+    static Path jdk21() {
+        return Path.of(requireNonNull(System.getenv("JAVA21_HOME"), "set JAVA21_HOME to a JDK 21"));
+    }
+
+    /// Returns a member list with free ports.
+    static String members(String... nodes) {
+        return Stream.of(nodes)
+                .map(node -> node + "@127.0.0.1:" + FreePorts.find(1).getFirst())
+                .collect(Collectors.joining(","));
+    }
+
+    /// Returns the settings of one of the members, with timeouts for a busy machine.
+    static Map<String, String> settings(Path project, String node, String members) {
+        return Map.of(
+                "node.id",
+                node,
+                "data.dir",
+                project.resolve(node).toString(),
+                "cluster.members",
+                members,
+                "raft.port",
+                members.replaceAll(".*" + node + "@[^:]*:(\\d+).*", "$1"),
+                "raft.election-timeout",
+                "2s",
+                "limits.operation-timeout",
+                "60s");
+    }
+
+    static Shop start(Path project, String node, String members) {
+        int port = FreePorts.find(1).getFirst();
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-jar",
+                                "target/shop.jar",
+                                "--server.port=" + port,
+                                "--logging.level.org.apache.ratis.server.RaftServer=INFO",
+                                "--concord.locks.ttl=5s"));
+        settings(project, node, members)
+                .forEach((name, value) -> arguments.add("--concord." + name + "=" + value));
+        Path java = jdk21().resolve("bin/java");
+        return new Shop(ServerProcess.run(java, project, Map.of(), arguments), port);
+    }
+
+    /// Sends a request without waiting for the body of its response.
+    CompletableFuture<String> send(String request) {
+        String[] parts = request.split(" ", 2);
+        HttpRequest built =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + parts[1]))
+                        .method(parts[0], HttpRequest.BodyPublishers.noBody())
+                        .timeout(Image.PATIENCE)
+                        .build();
+        return http.sendAsync(built, HttpResponse.BodyHandlers.ofString())
+                .thenApply(HttpResponse::body);
+    }
+
+    String call(String request) {
+        return send(request).join();
+    }
+
+    /// Repeats a request until the response contains a pattern.
+    void await(String request, String pattern) {
+        Supplier<String> answer = () -> send(request).exceptionally(Throwable::toString).join();
+        Await.until(
+                () -> pattern + " in " + answer.get() + "\n" + stop(),
+                Image.PATIENCE,
+                () -> Pattern.compile(pattern).matcher(answer.get()).find());
+    }
+
+    void kill() {
+        process.kill().end();
+    }
+
+    /// Shuts the instance down and returns its log.
+    String stop() {
+        return process.terminate().end().out();
+    }
+
+    @Override
+    public void close() {
+        kill();
+        http.shutdownNow();
+    }
+}

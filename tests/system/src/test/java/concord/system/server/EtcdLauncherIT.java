@@ -1,0 +1,119 @@
+package concord.system.server;
+
+import concord.image.Image;
+import concord.testkit.ServerProcess;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs `etcd/bin/etcd` through a symbolic link.
+class EtcdLauncherIT {
+
+    /// Receives one message as systemd does. Java has no Unix datagram sockets.
+    private static final String SYSTEMD =
+            """
+            import socket
+            s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+            s.bind('notify')
+            s.settimeout(120)
+            print('bound', flush=True)
+            print(s.recv(99).decode())
+            """;
+
+    @TempDir Path directory;
+
+    @BeforeEach
+    void link() throws Exception {
+        Files.createSymbolicLink(directory.resolve("etcd"), Image.PATH.resolve("etcd/bin/etcd"));
+    }
+
+    private ServerProcess etcd(Map<String, String> environment, String flags) {
+        List<String> words = List.of(flags.strip().split("\\s", -1));
+        return ServerProcess.run(directory.resolve("etcd"), directory, environment, words);
+    }
+
+    @Test
+    void the_version_begins_as_etcds_does() {
+        ServerProcess.End end = etcd(Map.of(), "-version").end();
+        assertTrue(end.out().startsWith("etcd Version: 3.5.21\nConcord "), end::toString);
+    }
+
+    @Test
+    @Tag("system")
+    void serves_etcdctl_over_mutual_tls_without_the_http_port() throws Exception {
+        assertEquals(0, Image.concord(directory, "cert", "generate", "--out", ".").end().code());
+        String flags =
+                """
+                --data-dir d --listen-client-urls https://127.0.0.1:0 --unsafe-no-fsync=true
+                --advertise-client-urls https://127.0.0.1:0 --cert-file server.pem
+                --key-file server-key.pem --trusted-ca-file ca.pem --max-txn-ops 1024
+                --max-request-bytes 33554432 --auth-token-ttl 60 --auto-compaction-retention 1
+                --experimental-watch-progress-notify-interval 200ms --quota-backend-bytes 8388608
+                """;
+        try (ServerProcess server =
+                etcd(Map.of("CONCORD_DATA_DIR", "overridden"), flags + "--client-cert-auth")) {
+            Etcdctl etcdctl =
+                    new Etcdctl(directory, "--endpoints " + server.address() + Etcdctl.TLS);
+            assertEquals("OK", etcdctl.run("put k v"));
+            assertTrue(etcdctl.run("member list").contains(server.address().toString()));
+            // The certificate's common name is the user.
+            for (String user : List.of("root", "concord-client")) {
+                etcdctl.run("user add --no-password " + user);
+                etcdctl.run("user grant-role " + user + " root");
+            }
+            etcdctl.run("auth enable");
+            etcdctl.run("user revoke-role concord-client root");
+            var denied = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
+            assertTrue(denied.toString().contains("permission denied"), denied::toString);
+            assertEquals(1, server.banner().lines().filter(it -> it.contains("://")).count());
+            assertFalse(Files.exists(directory.resolve("overridden")));
+
+            ServerProcess.End end = server.terminate().end();
+            assertEquals(0, end.code(), end::err);
+            assertTrue(end.err().contains("on this member: --unsafe-no-fsync."), end::err);
+        }
+        // Without the flag, the certificate only admits the connection.
+        try (ServerProcess server = etcd(Map.of(), flags)) {
+            Etcdctl etcdctl =
+                    new Etcdctl(directory, "--endpoints " + server.address() + Etcdctl.TLS);
+            var anonymous = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
+            assertTrue(anonymous.toString().contains("user name is empty"), anonymous::toString);
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void starts_from_the_variables_of_a_unit_and_notifies_systemd() throws Exception {
+        Process systemd =
+                new ProcessBuilder("python3", "-c", SYSTEMD).directory(directory.toFile()).start();
+        Map<String, String> unit =
+                Map.of(
+                        "NOTIFY_SOCKET", "notify",
+                        "ETCD_NAME", "host",
+                        "ETCD_LISTEN_CLIENT_URLS", "http://localhost:0",
+                        "CONCORD_HTTP_PORT", "0");
+        try (BufferedReader messages = systemd.inputReader()) {
+            assertEquals("bound", messages.readLine());
+            try (ServerProcess server = etcd(unit, "--")) {
+                assertEquals(
+                        2, server.banner().lines().filter(it -> it.contains("listens")).count());
+                assertEquals("READY=1", messages.readLine());
+                assertTrue(Files.exists(directory.resolve("host.etcd/format")));
+                server.kill().end();
+            }
+        } finally {
+            systemd.destroy();
+        }
+    }
+}

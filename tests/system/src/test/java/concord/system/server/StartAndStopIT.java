@@ -1,0 +1,170 @@
+package concord.system.server;
+
+import concord.image.HttpApi;
+import concord.image.Image;
+import concord.testkit.ServerProcess;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StartAndStopIT {
+
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    @TempDir Path directory;
+
+    @Test
+    void what_was_put_is_there_after_a_stop_and_a_start() {
+        try (ServerProcess server = Image.start(directory);
+                HttpApi api = new HttpApi(server.address())) {
+            assertEquals(200, api.put("kept/a", "{\"n\":1}").status());
+            assertEquals(200, api.put("gone", "1").status());
+            assertEquals(200, api.get("kept/a").status());
+            assertEquals(200, api.delete("gone").status());
+            assertEquals(404, api.get("gone").status());
+            assertEquals(0, server.terminate().end().code());
+        }
+        try (ServerProcess server = Image.start(directory);
+                HttpApi api = new HttpApi(server.address())) {
+            assertTrue(api.get("kept/a").body().contains("{\"n\":1}"));
+            assertEquals(404, api.get("gone").status());
+            assertEquals(0, server.terminate().end().code());
+        }
+    }
+
+    @Test
+    void the_banner_says_what_runs_where_and_how_it_is_stopped() {
+        try (ServerProcess server = Image.start(directory)) {
+            assertEquals(
+                    """
+                    Concord VERSION, member n1 of cluster concord
+                      data     %s/data
+                      listens  http://127.0.0.1:PORT
+                      console  http://127.0.0.1:PORT/console
+                      stop     Ctrl+C, or SIGTERM to process %d
+                    """
+                            .formatted(directory.toAbsolutePath(), server.pid()),
+                    server.banner()
+                            .replaceAll("Concord \\S+,", "Concord VERSION,")
+                            .replaceAll("127.0.0.1:\\d+", "127.0.0.1:PORT"));
+        }
+    }
+
+    /// Not an error: root in a container commonly writes to a volume of the host's user.
+    @Test
+    void a_start_on_the_data_of_another_user_warns() throws IOException {
+        Files.setOwner(
+                Files.createDirectory(directory.resolve("data")),
+                directory
+                        .getFileSystem()
+                        .getUserPrincipalLookupService()
+                        .lookupPrincipalByName("nobody"));
+        try (ServerProcess server = Image.start(directory)) {
+            server.banner();
+            String log = server.terminate().end().err();
+
+            assertTrue(log.contains("stop it, and start it as nobody"), log);
+        }
+    }
+
+    /// The JVM and gRPC each cache DNS results, controlled by separate properties.
+    @Test
+    void the_address_of_another_member_is_forgotten_within_seconds() {
+        try (ServerProcess server = Image.start(directory)) {
+            server.banner();
+            List<String> options =
+                    List.of(
+                            ProcessHandle.of(server.pid())
+                                    .flatMap(process -> process.info().arguments())
+                                    .orElseThrow());
+
+            assertTrue(options.contains("-Dsun.net.inetaddr.ttl=5"), options::toString);
+            assertTrue(options.contains("-Dnetworkaddress.cache.ttl=5"), options::toString);
+        }
+    }
+
+    @Test
+    void the_log_is_on_stderr_and_tells_of_its_life() {
+        try (ServerProcess server = Image.start(directory)) {
+            server.banner();
+            ServerProcess.End end = server.terminate().end();
+
+            List<String> events =
+                    end.err()
+                            .lines()
+                            .map(line ->
+                                    line.replaceFirst("^\\S+Z ", "").replaceAll("\\d+ ms", "T"))
+                            .toList();
+            assertTrue(events.contains("INFO  Member n1 is open after T."), end.err());
+            assertEquals(
+                    List.of(
+                            "INFO  Stopping.",
+                            "INFO  Member n1 is closed.",
+                            "INFO  Stopped after T."),
+                    events.subList(events.size() - 3, events.size()),
+                    end.err());
+            assertTrue(events.stream().allMatch(event -> event.startsWith("INFO  ")), end.err());
+        }
+    }
+
+    @Test
+    void a_server_stops_within_five_seconds_and_with_exit_code_0_also_under_requests() {
+        // A busy machine may hold up one stop, and not each of them.
+        Duration shortest = timeToStop();
+        for (int i = 0; i < 4 && shortest.compareTo(GRACE) >= 0; i++) {
+            shortest = timeToStop();
+        }
+        assertTrue(shortest.compareTo(GRACE) < 0, shortest::toString);
+    }
+
+    private Duration timeToStop() {
+        try (ServerProcess server = Image.start(directory);
+                HttpApi api = new HttpApi(server.address())) {
+            assertEquals(200, api.put("k", "1").status()); // its connection stays open
+            long start = System.nanoTime();
+            assertEquals(0, server.terminate().end().code());
+            return Duration.ofNanos(System.nanoTime() - start);
+        }
+    }
+
+    @Test
+    void the_launcher_may_be_linked_to_from_anywhere() throws Exception {
+        Files.createDirectory(directory.resolve("bin"));
+        Path absolute = Files.createSymbolicLink(directory.resolve("absolute"), Image.CONCORD);
+        Path relative =
+                Files.createSymbolicLink(directory.resolve("bin/concord"), Path.of("../absolute"));
+        for (Path link : List.of(relative, absolute)) {
+            try (ServerProcess version = ServerProcess.run(link, directory, Map.of(), List.of("version"))) {
+                ServerProcess.End end = version.end();
+                assertEquals(0, end.code(), end.err());
+                assertTrue(end.out().startsWith("Concord "), end.out());
+                assertEquals("", end.err());
+            }
+            Files.delete(link);
+        }
+    }
+
+    @Test
+    void settings_come_from_the_file_the_environment_and_options() throws Exception {
+        Files.writeString(
+                directory.resolve("concord.yaml"), "node.id: file\ncluster: {name: file}\n");
+        try (ServerProcess server =
+                ServerProcess.run(
+                        Image.CONCORD,
+                        directory,
+                        Map.of("CONCORD_NODE_ID", "variable", "CONCORD_DATA_DIR", "elsewhere"),
+                        List.of("start", "--http-port=0", "--data-dir", "ünder/here"))) {
+            String banner = server.banner();
+            assertTrue(banner.contains(", member variable of cluster file\n"), banner);
+            assertTrue(Files.isDirectory(directory.resolve("ünder/here/raft")), banner);
+        }
+    }
+}
