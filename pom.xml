@@ -112,7 +112,7 @@
     <!-- A module may override these: options of the test JVM, annotation processing. -->
     <test.jvm.args/>
     <!-- Tests are over before a second compiler or collector has paid for itself. -->
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tests/logging.properties</test.jvm>
     <!-- The same holds for the servers that they start. AotCacheIT tests the check of the cache. -->
     <test.image.jvm>-ea:concord... -XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces</test.image.jvm>
     <!-- Slow tests have the tag `long`; those that need root, Linux or other programs, `system`. -->
@@ -424,6 +424,10 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
+              <golden.update>${golden.update}</golden.update>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled=${tests.parallel}
@@ -442,6 +446,10 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
+              <golden.update>${golden.update}</golden.update>
+            </systemPropertyVariables>
             <environmentVariables>
               <CONCORD_JAVA_OPTS>${test.image.jvm}</CONCORD_JAVA_OPTS>
             </environmentVariables>
@@ -570,16 +578,7 @@
       <modules>
         <module>modules/concord.cli</module>
         <module>jlink</module>
-        <module>tests/system</module>
-        <module>tests/interop/etcd</module>
-        <module>tests/interop/node</module>
-        <module>tests/bench</module>
-        <module>tests/bench/remote</module>
-        <module>tests/stress</module>
-        <module>tests/fuzz</module>
-        <module>tests/java21</module>
-        <module>tests/reliability/agent</module>
-        <module>tests/reliability</module>
+        <module>tests</module>
         <module>examples/coordination</module>
         <module>examples/embedded</module>
         <module>examples/packages</module>

@@ -11,15 +11,12 @@
 
   <artifactId>concord-image</artifactId>
   <name>Concord image</name>
-  <description>The jlink image with its launcher and AOT cache, and the tests that span all modules</description>
+  <description>The jlink image with its launcher and AOT cache</description>
 
   <properties>
     <java.release>${build.release}</java.release>
     <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
     <compiler.lint>all,-classfile</compiler.lint>
-    <!-- The tests call servers that run from the image. -->
-    <test.modules>concord.client,concord.proto,com.google.protobuf,io.grpc,io.grpc.netty.shaded,io.grpc.stub</test.modules>
-    <test.jvm.args>--add-modules ${test.modules} --add-reads concord.image=${test.modules}</test.jvm.args>
     <maven.build.timestamp.format>yyyyMMddHHmm.ss</maven.build.timestamp.format>
 
     <!-- The root modules: the program, its service providers and the SLF4J backend. -->
@@ -111,12 +108,6 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -163,25 +154,7 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
-            <golden.update>${golden.update}</golden.update>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- These tests spend most of their time waiting for other processes. -->
-          <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
-            <concord.jdk>${java.home}</concord.jdk>
-            <golden.update>${golden.update}</golden.update>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -72,11 +72,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <golden.update>${golden.update}</golden.update>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

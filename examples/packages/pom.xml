@@ -12,7 +12,7 @@
 
   <artifactId>example-packages</artifactId>
   <name>Example: package index</name>
-  <description>Loads the Debian package index, and proves that a crash loses none of it</description>
+  <description>Loads the Debian package index in a way that survives crashes</description>
 
   <properties>
     <java.release>${build.release}</java.release>
@@ -20,10 +20,6 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- Set by ./crash-test. Empty means a sample, few kills and a new seed. -->
-    <packages/>
-    <kills/>
-    <seed/>
   </properties>
 
   <dependencies>
@@ -35,20 +31,6 @@
       <groupId>dev.concord</groupId>
       <artifactId>concord-raft</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <!-- For build order: the test kills a server that runs from the image. -->
-    <dependency>
-      <groupId>dev.concord</groupId>
-      <artifactId>concord-image</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -68,16 +50,6 @@
             <phase>package</phase>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <packages>${packages}</packages>
-            <kills>${kills}</kills>
-            <seed>${seed}</seed>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

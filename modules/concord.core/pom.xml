@@ -17,7 +17,7 @@
   <properties>
     <forkCount>2</forkCount>
     <!-- A test reads the log. -->
-    <test.jvm.args>--add-modules java.logging --add-reads concord.core=java.logging -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
+    <test.jvm.args>--add-modules java.logging --add-reads concord.core=java.logging</test.jvm.args>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <description>Discovery of members on a local network by signed multicast</description>
 
   <properties>
-    <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=${project.basedir}/../concord.raft/src/test/resources/logging.properties</test.jvm.args>
+    <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <dependencies>

@@ -14,10 +14,6 @@
   <name>Concord test kit</name>
   <description>Test support for Concord and its users: contract tests, clusters, faults and clocks</description>
 
-  <properties>
-    <test.jvm.args>-Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.concord</groupId>

@@ -20,7 +20,7 @@
     <compiler.lint>all,-classfile,-exports</compiler.lint>
     <!-- The tests speak HTTP with the JDK's client and read the log; the server needs neither. -->
     <test.modules>java.net.http,java.logging</test.modules>
-    <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow --add-modules ${test.modules} --add-reads concord.web=${test.modules} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
+    <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow --add-modules ${test.modules} --add-reads concord.web=${test.modules}</test.jvm.args>
   </properties>
 
   <dependencies>
@@ -127,9 +127,6 @@
         <configuration>
           <!-- Its tests wait for servers and clients half of the time. -->
           <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

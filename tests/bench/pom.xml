@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-bench</artifactId>
@@ -16,15 +15,8 @@
   <description>The load program and the peers that Concord is measured against; never in the image.</description>
 
   <properties>
-    <java.release>${build.release}</java.release>
-    <!-- Run from here, never published. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
     <zookeeper.version>3.9.4</zookeeper.version>
     <snappy.version>1.1.10.5</snappy.version>
-    <!-- ZooKeeper's classes carry annotations whose jars are not needed. -->
-    <compiler.lint>all,-classfile</compiler.lint>
     <compiler.proc>full</compiler.proc>
     <!-- As Peer.JRAFT asks for. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>

@@ -6,24 +6,13 @@
 
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-fuzz</artifactId>
   <name>Concord fuzzing</name>
   <description>Concord's own parsers under Jazzer; never in the image.</description>
-
-  <properties>
-    <java.release>${build.release}</java.release>
-    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
-    <compiler.lint>all,-classfile</compiler.lint>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.source.skip>true</maven.source.skip>
-  </properties>
 
   <dependencies>
     <!-- On the class path here, so that targets reach what the modules hide. -->

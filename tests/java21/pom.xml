@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-java21</artifactId>
@@ -17,14 +16,9 @@
 
   <properties>
     <build.release>21</build.release>
-    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
-    <compiler.lint>all,-classfile</compiler.lint>
     <tests.parallel>true</tests.parallel>
     <!-- With one carrier thread, a virtual thread that blocks while it is pinned stops all others. -->
     <test.jvm.args>-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1</test.jvm.args>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>
@@ -81,14 +75,6 @@
   </dependencies>
 
   <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>

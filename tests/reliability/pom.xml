@@ -5,9 +5,8 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-reliability</artifactId>
@@ -15,13 +14,8 @@
   <description>Tests a cluster under process, network, clock and disk faults; not in the image</description>
 
   <properties>
-    <java.release>${build.release}</java.release>
     <!-- Guava has annotations that are not on the module path; generated messages are Serializable. -->
     <compiler.lint>all,-classfile,-serial</compiler.lint>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>
@@ -137,9 +131,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
-          </systemPropertyVariables>
           <!-- Each test has its own network and waits half of the time. -->
           <properties>
             <configurationParameters>

@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-stress</artifactId>
@@ -16,11 +15,6 @@
   <description>The lock-free parts of the store under jcstress; never in the image.</description>
 
   <properties>
-    <java.release>${build.release}</java.release>
-    <!-- Run from here, never published. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
     <compiler.proc>full</compiler.proc>
     <!-- Short: CONTRIBUTING.md says how to let them race for longer. -->
     <stress.args>-m quick -iters 1 -sc false -jvmArgs -Xmx256m</stress.args>

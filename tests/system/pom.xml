@@ -5,35 +5,25 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>concord-interop</artifactId>
-  <name>Concord interop</name>
-  <description>Class-path tests of the server with Concord's client and third-party clients; not in the image</description>
+  <artifactId>concord-system-tests</artifactId>
+  <name>Concord system tests</name>
+  <description>Tests of the image, the manual and the promises, and of all interfaces side by side</description>
 
   <properties>
-    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
-    <compiler.lint>all,-classfile</compiler.lint>
     <tests.parallel>true</tests.parallel>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <dependencies>
+    <!-- The image, and with it all modules. -->
     <dependency>
       <groupId>dev.concord</groupId>
-      <artifactId>concord-web</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.concord</groupId>
-      <artifactId>concord-raft</artifactId>
+      <artifactId>concord-image</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -41,10 +31,11 @@
       <artifactId>concord-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Includes the grpc-java transport, which the third-party clients also use. -->
+    <!-- The loader that the crash test kills. -->
     <dependency>
       <groupId>dev.concord</groupId>
-      <artifactId>concord-client</artifactId>
+      <artifactId>example-packages</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The relocated client. Its test reads the classes from their build folder. -->
@@ -61,20 +52,17 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The remote commands are tested here, because they need a server. -->
+    <!-- OTLP as its makers publish it. -->
     <dependency>
-      <groupId>dev.concord</groupId>
-      <artifactId>concord-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-jdk14</artifactId>
+      <groupId>io.opentelemetry.proto</groupId>
+      <artifactId>opentelemetry-proto</artifactId>
+      <version>${opentelemetry.proto.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -119,9 +107,13 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <useModulePath>false</useModulePath>
-          <systemPropertyVariables>
-            <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
-          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- These tests spend most of their time waiting for other processes. -->
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
     </plugins>

@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-bench-remote</artifactId>
@@ -16,12 +16,6 @@
   <description>Clients of servers in other processes; on the class path, never in the image</description>
 
   <properties>
-    <java.release>${build.release}</java.release>
-    <!-- Guava, which gRPC's signatures have in them, has annotations of Error Prone's on it. -->
-    <compiler.lint>all,-classfile</compiler.lint>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
     <!-- As Vert.x asks for, which jetcd runs on. -->
     <netty.version>4.2.15.Final</netty.version>
   </properties>

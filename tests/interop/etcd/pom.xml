@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-interop-etcd</artifactId>
@@ -16,12 +16,6 @@
   <description>Tests the image with etcdctl and jetcd; not in the image</description>
 
   <properties>
-    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
-    <compiler.lint>all,-classfile</compiler.lint>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.source.skip>true</maven.source.skip>
     <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
     <!-- The version that jetcd's Vert.x needs. -->
     <netty.version>4.2.15.Final</netty.version>
@@ -93,12 +87,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>

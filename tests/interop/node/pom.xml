@@ -5,21 +5,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>concord-clients</artifactId>
-  <name>Concord clients</name>
-  <description>The image, used by clients that are not ours; never in the image</description>
-
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
-  </properties>
+  <artifactId>concord-interop-node</artifactId>
+  <name>Concord interop with Node.js</name>
+  <description>Tests the console in a browser, gRPC from Node.js, the OpenAPI document and the manifests</description>
 
   <dependencies>
     <!-- Not its jar: what its build links, which is what is used. -->
@@ -37,18 +30,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>dev.concord</groupId>
-      <artifactId>concord-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- OTLP as its makers publish it. -->
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <version>${opentelemetry.proto.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -59,11 +40,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -5,22 +5,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.concord</groupId>
-    <artifactId>concord</artifactId>
+    <artifactId>concord-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-reliability-agent</artifactId>
   <name>Concord reliability: agent</name>
   <description>Gives tests access to a running member; not in the image</description>
-
-  <properties>
-    <java.release>${build.release}</java.release>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
-  </properties>
 
   <dependencies>
     <dependency>

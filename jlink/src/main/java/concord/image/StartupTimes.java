@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// without it.
 ///
 /// ```
-/// java -m concord.image/concord.image.StartupTimes ROUNDS NAME=IMAGE...
+/// java -cp … concord.image.StartupTimes ROUNDS NAME=IMAGE...
 /// ```
 public final class StartupTimes {
 

@@ -18,7 +18,7 @@ import java.util.Set;
 /// 9 KB: the 2 400 more that a cluster loads do not fit the image's size limit (ADR 24).
 ///
 /// ```
-/// java -m concord.image/concord.image.Training IMAGE
+/// java -cp … concord.image.Training IMAGE
 /// ```
 public final class Training {
 

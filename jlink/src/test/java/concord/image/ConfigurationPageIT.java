@@ -31,7 +31,7 @@ class ConfigurationPageIT {
         Path target = Image.ROOT.resolve("jlink/target");
         Process process =
                 new ProcessBuilder(
-                                Path.of(System.getProperty("concord.jdk"), "bin/java").toString(),
+                                Path.of(System.getProperty("java.home"), "bin/java").toString(),
                                 "-p",
                                 target.resolve("classes") + ":" + target.resolve("modules"),
                                 "-m",

@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.concord</groupId>
+    <artifactId>concord</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>concord-tests</artifactId>
+  <packaging>pom</packaging>
+  <name>Concord tests</name>
+  <description>All that tests or measures the whole system; see README.md. None of it is published.</description>
+
+  <modules>
+    <module>system</module>
+    <module>interop/etcd</module>
+    <module>interop/node</module>
+    <module>java21</module>
+    <module>fuzz</module>
+    <module>stress</module>
+    <module>reliability/agent</module>
+    <module>reliability</module>
+    <module>bench</module>
+    <module>bench/remote</module>
+  </modules>
+
+  <properties>
+    <java.release>${build.release}</java.release>
+    <!-- Guava appears in gRPC's signatures and refers to annotations that are not on the path. -->
+    <compiler.lint>all,-classfile</compiler.lint>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
+  </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
