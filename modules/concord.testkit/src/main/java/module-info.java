@@ -5,7 +5,8 @@ import org.jspecify.annotations.NullMarked;
 /// - **Contract tests** to extend when implementing an engine or a store.
 /// - **Fault injection:** [concord.testkit.TestCluster] runs in-process members with a
 ///   [concord.testkit.FaultyNetwork] and clock skew. [concord.testkit.ProcessCluster] runs real
-///   processes to kill and stop. [concord.testkit.ManualClock] controls time. [concord.testkit.ServerProcess] runs one process.
+///   processes to kill and stop. [concord.testkit.ManualClock] controls time.
+///   [concord.testkit.ServerProcess] runs one process.
 /// - **Consistency checks:** [concord.testkit.History] records client calls and
 ///   [concord.testkit.Histories] checks them. [concord.testkit.WatchLog] and
 ///   [concord.testkit.WatchCheck] do the same for watches. [concord.testkit.Linearizability] checks

@@ -1,9 +1,9 @@
 package concord.image;
 
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ class AotCacheIT {
     }
 
     @Test
-    void the_cache_is_used() throws IOException {
+    void theCacheIsUsed() throws IOException {
         assertTrue(startsAndSaysNothing(""));
     }
 
@@ -87,19 +87,19 @@ class AotCacheIT {
     }
 
     @Test
-    void the_cache_is_used_with_another_heap_and_another_collector() throws IOException {
+    void theCacheIsUsedWithAnotherHeapAndAnotherCollector() throws IOException {
         assertTrue(startsAndSaysNothing("-Xmx300m -XX:+UseParallelGC"));
     }
 
     @Test
-    void the_cache_may_be_missing() throws IOException {
+    void theCacheMayBeMissing() throws IOException {
         Files.delete(cache());
 
         assertEquals(false, startsAndSaysNothing(""));
     }
 
     @Test
-    void the_cache_may_be_cut_short() throws IOException {
+    void theCacheMayBeCutShort() throws IOException {
         try (FileChannel file = FileChannel.open(cache(), StandardOpenOption.WRITE)) {
             file.truncate(file.size() / 2);
         }
@@ -108,14 +108,14 @@ class AotCacheIT {
     }
 
     @Test
-    void the_cache_may_be_empty() throws IOException {
+    void theCacheMayBeEmpty() throws IOException {
         Files.write(cache(), new byte[0]);
 
         assertEquals(false, startsAndSaysNothing(""));
     }
 
     @Test
-    void the_cache_may_be_damaged() throws IOException {
+    void theCacheMayBeDamaged() throws IOException {
         byte[] bytes = Files.readAllBytes(cache());
         byte[] noise = new byte[4096];
         new Random(1).nextBytes(noise);
@@ -126,7 +126,7 @@ class AotCacheIT {
     }
 
     @Test
-    void the_cache_may_have_been_made_with_other_options() throws IOException {
+    void theCacheMayHaveBeenMadeWithOtherOptions() throws IOException {
         assertEquals(false, startsAndSaysNothing("-XX:-UseCompactObjectHeaders"));
     }
 }

@@ -18,7 +18,7 @@ class ConfigurationPageIT {
     private static final Path PAGE = Image.ROOT.resolve("docs/configuration.md");
 
     @Test
-    void tells_of_every_setting_as_it_is() throws IOException {
+    void tellsOfEverySettingAsItIs() throws IOException {
         String renewed = renewed();
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(PAGE, renewed);

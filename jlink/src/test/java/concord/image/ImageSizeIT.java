@@ -1,10 +1,10 @@
 package concord.image;
 
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,8 @@ class ImageSizeIT {
         Path concord = small.resolve("bin/concord");
         try (ServerProcess server = run(concord, "start", "--http-port=0", "--audit-enabled=true");
                 HttpApi api = new HttpApi(server.address())) {
-            ServerProcess.End put = run(concord, "put", "k", "7", "--endpoint=" + server.address()).end();
+            ServerProcess.End put =
+                    run(concord, "put", "k", "7", "--endpoint=" + server.address()).end();
             assertEquals("", put.err());
             assertEquals(200, api.get("k").status());
             ServerProcess.End end = server.terminate().end();

@@ -26,7 +26,7 @@ class LicencesIT {
     private static final Path LEGAL = Image.PATH.resolve("legal");
 
     @Test
-    void the_image_lists_every_module_that_is_not_part_of_the_jdk() throws IOException {
+    void theImageListsEveryModuleThatIsNotPartOfTheJdk() throws IOException {
         Set<String> unlisted = new TreeSet<>(LegalFiles.linkedModules(Image.PATH));
         assertTrue(unlisted.contains("org.apache.ratis"));
         unlisted.removeIf(module -> ModuleFinder.ofSystem().find(module).isPresent());
@@ -35,7 +35,7 @@ class LicencesIT {
     }
 
     @Test
-    void the_image_has_the_text_of_every_licence() throws IOException {
+    void theImageHasTheTextOfEveryLicence() throws IOException {
         assertTrue(Files.readString(Image.PATH.resolve("LICENSE")).contains("Apache License"));
         assertTrue(Files.readString(LEGAL.resolve("java.base/LICENSE")).contains("CLASSPATH"));
         for (JsonNode library : sbom().path("components")) {
@@ -63,7 +63,7 @@ class LicencesIT {
     }
 
     @Test
-    void the_sbom_names_unpacked_relocated_and_shaded_libraries() throws IOException {
+    void theSbomNamesUnpackedRelocatedAndShadedLibraries() throws IOException {
         List<String> names = sbom().findValuesAsText("name");
         for (String name :
                 List.of("picocli", "ratis-server", "preact", "opentelemetry-api", "gson")) {
@@ -77,7 +77,7 @@ class LicencesIT {
     }
 
     @Test
-    void are_in_the_jars() throws IOException {
+    void areInTheJars() throws IOException {
         List<Path> jars;
         try (Stream<Path> all = Files.list(Image.ROOT.resolve("jlink/target/modules"))) {
             jars =

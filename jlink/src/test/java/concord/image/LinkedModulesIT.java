@@ -28,7 +28,7 @@ class LinkedModulesIT {
             List.of("jakarta", "javax.inject", "javax.annotation", "osgi", "kotlin");
 
     @Test
-    void are_those_that_were_agreed_on() throws IOException {
+    void areThoseThatWereAgreedOn() throws IOException {
         String modules =
                 java("--list-modules")
                         .lines()
@@ -42,7 +42,7 @@ class LinkedModulesIT {
     }
 
     @Test
-    void are_none_of_another_world() throws IOException {
+    void areNoneOfAnotherWorld() throws IOException {
         assertEquals(
                 List.of(),
                 java("--list-modules")
@@ -52,7 +52,7 @@ class LinkedModulesIT {
     }
 
     @Test
-    void were_linked_from_strict_ones_only() {
+    void wereLinkedFromStrictOnesOnly() {
         assertEquals(
                 List.of(),
                 ModuleFinder.of(Image.ROOT.resolve("jlink/target/modules")).findAll().stream()

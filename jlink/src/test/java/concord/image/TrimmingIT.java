@@ -1,9 +1,9 @@
 package concord.image;
 
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
 import java.lang.classfile.ClassModel;
@@ -143,7 +143,8 @@ class TrimmingIT {
                         Probe.class.getName()));
         line.addAll(arguments);
         Path home = onImage ? Image.PATH : Path.of(System.getProperty("java.home"));
-        ServerProcess.End end = ServerProcess.run(home.resolve("bin/java"), directory, Map.of(), line).end();
+        ServerProcess.End end =
+                ServerProcess.run(home.resolve("bin/java"), directory, Map.of(), line).end();
         assertEquals(0, end.code(), end.err());
         return end.out();
     }

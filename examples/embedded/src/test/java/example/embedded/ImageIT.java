@@ -20,7 +20,7 @@ class ImageIT {
     @TempDir Path directory;
 
     @Test
-    void a_second_run_finds_the_data_of_the_first() throws Exception {
+    void aSecondRunFindsTheDataOfTheFirst() throws Exception {
         assertEquals(
                 """
                 run 1
@@ -49,7 +49,7 @@ class ImageIT {
     /// To write the list anew: `./build -Dquick -Dgolden.update=true -pl examples/embedded -am
     /// verify`.
     @Test
-    void is_linked_from_core_and_raft_and_what_they_require() throws Exception {
+    void isLinkedFromCoreAndRaftAndWhatTheyRequire() throws Exception {
         String modules = run("java", "--list-modules").output().replaceAll("@\\S+", "");
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(GOLDEN.getParent());

@@ -16,7 +16,7 @@ class PackageIndexTest {
     @TempDir Path directory;
 
     @Test
-    void a_stanza_becomes_an_object_of_its_fields() throws Exception {
+    void aStanzaBecomesAnObjectOfItsFields() throws Exception {
         assertEquals(
                 List.of(
                         new Document(
@@ -41,7 +41,7 @@ class PackageIndexTest {
     }
 
     @Test
-    void a_line_that_begins_with_a_space_goes_on_with_the_field_before() throws Exception {
+    void aLineThatBeginsWithASpaceGoesOnWithTheFieldBefore() throws Exception {
         assertEquals(
                 List.of(
                         new Document(
@@ -55,7 +55,7 @@ class PackageIndexTest {
     }
 
     @Test
-    void what_has_no_version_or_comes_twice_is_left_out() throws Exception {
+    void whatHasNoVersionOrComesTwiceIsLeftOut() throws Exception {
         assertEquals(
                 List.of(
                         new Document(
@@ -78,7 +78,7 @@ class PackageIndexTest {
     }
 
     @Test
-    void a_byte_that_is_not_text_does_not_end_the_reading() throws Exception {
+    void aByteThatIsNotTextDoesNotEndTheReading() throws Exception {
         byte[] latin1 =
                 "Package: a\nVersion: 1\nBy: Jos\u00e9\n".getBytes(StandardCharsets.ISO_8859_1);
         Path file = Files.write(directory.resolve("status"), latin1);

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TrailLockTest {
 
     @Test
-    void a_refused_second_writer_leaves_the_trail_locked(@TempDir Path directory)
-            throws IOException {
+    void aRefusedSecondWriterLeavesTheTrailLocked(@TempDir Path directory) throws IOException {
         try (var _ = TrailLock.acquire(directory)) {
             assertThrows(ConcordException.OpenFailed.class, () -> TrailLock.acquire(directory));
 
@@ -30,7 +29,7 @@ class TrailLockTest {
     }
 
     @Test
-    void a_copy_by_the_owner_leaves_the_trail_locked(@TempDir Path directory) throws IOException {
+    void aCopyByTheOwnerLeavesTheTrailLocked(@TempDir Path directory) throws IOException {
         try (var _ = TrailLock.acquire(directory)) {
             Path file = Files.copy(directory.resolve("audit.lock"), directory.resolve("copy"));
             Object inode = Files.getAttribute(file.resolveSibling("audit.lock"), "unix:ino");

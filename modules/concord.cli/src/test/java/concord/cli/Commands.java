@@ -1,9 +1,9 @@
 package concord.cli;
 
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.testkit.Served;

@@ -1,9 +1,9 @@
 package concord.cli;
 
-import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +74,7 @@ class CommandsTest {
     }
 
     @Test
-    void help_of_every_command_is_there_and_none_is_missing() {
+    void helpOfEveryCommandIsThereAndNoneIsMissing() {
         assertEquals(
                 """
                 start
@@ -175,7 +175,7 @@ class CommandsTest {
                 "backup continue-above 0",
                 "backup cleanup",
             })
-    void nobody_there_is_said_in_a_friendly_way(String line) {
+    void nobodyThereIsSaidInAFriendlyWay(String line) {
         End end = concord(words(line));
 
         assertEquals(1, end.code(), end::toString);
@@ -219,7 +219,7 @@ class CommandsTest {
                 "audit verify --anchor 1",
                 "audit stats -o xml",
             })
-    void wrong_arguments_are_refused(String line) {
+    void wrongArgumentsAreRefused(String line) {
         End end = concord(words(line));
 
         assertEquals(2, end.code(), end::toString);

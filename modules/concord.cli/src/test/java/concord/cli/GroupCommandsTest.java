@@ -1,10 +1,10 @@
 package concord.cli;
 
-import concord.cli.shell.ExitCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.shell.ExitCode;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.auth.Token;
@@ -38,7 +38,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void cluster_status_asks_each_endpoint_and_fails_when_one_does_not_serve() {
+    void clusterStatusAsksEachEndpointAndFailsWhenOneDoesNotServe() {
         try (Commands concord = commands()) {
             concord.member().store().put("k", Value.of(1));
 
@@ -64,7 +64,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void cluster_members_lists_and_changes_are_refused_where_they_make_no_sense() {
+    void clusterMembersListsAndChangesAreRefusedWhereTheyMakeNoSense() {
         try (Commands concord = commands()) {
             assertEquals(
                     "ID  ROLE    ADDRESS  BEHIND\nn1  leader  -        0",
@@ -85,7 +85,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void programs_read_what_http_has_in_data() throws Exception {
+    void programsReadWhatHttpHasInData() throws Exception {
         try (Commands concord = commands();
                 HttpClient http = HttpClient.newHttpClient()) {
             String lease = concord.run("lease", "grant", "10m").ok();
@@ -128,7 +128,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void leases_say_to_programs_what_is_left_of_them() {
+    void leasesSayToProgramsWhatIsLeftOfThem() {
         try (Commands concord = commands()) {
             String granted = concord.run("lease", "grant", "10m", "-o", "json").ok();
             assertTrue(
@@ -147,7 +147,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void tokens_and_roles_let_in_who_has_them() throws IOException {
+    void tokensAndRolesLetInWhoHasThem() throws IOException {
         try (Commands concord = new Commands(directory, WITH_TOKENS)) {
             String denied = concord.run("get", "k").failed();
             assertTrue(denied.contains("CONCORD_TOKEN"), denied);
@@ -202,7 +202,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void tokens_and_roles_that_cannot_be_are_refused() {
+    void tokensAndRolesThatCannotBeAreRefused() {
         try (Commands concord = commands()) {
             assertTrue(concord.run("token", "create", "a").refused().contains("--role"));
             assertTrue(concord.run("role", "put", "a").refused().contains("--grant"));
@@ -221,7 +221,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void indexes_are_made_looked_up_and_dropped() {
+    void indexesAreMadeLookedUpAndDropped() {
         try (Commands concord = commands()) {
             concord.run("put", "a", "{\"n\":1,\"role\":\"x\"}").ok();
             concord.run("put", "b", "{\"n\":2,\"role\":\"5\"}").ok();
@@ -250,7 +250,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void leases_are_granted_shown_kept_and_revoked() {
+    void leasesAreGrantedShownKeptAndRevoked() {
         try (Commands concord = commands()) {
             String id = concord.run("lease", "grant", "10m").ok();
             concord.run("put", "k", "1", "--lease", id).ok();
@@ -273,7 +273,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void lock_runs_a_program_while_no_other_machine_does() throws IOException {
+    void lockRunsAProgramWhileNoOtherMachineDoes() throws IOException {
         try (Commands concord = commands()) {
             var ran =
                     concord.run(
@@ -300,7 +300,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void a_lost_lock_ends_the_program_and_what_it_started() {
+    void aLostLockEndsTheProgramAndWhatItStarted() {
         try (Commands concord = commands()) {
             String script =
                     "(trap 'touch ended; exit' TERM; touch started; sleep 30 & wait) & wait";

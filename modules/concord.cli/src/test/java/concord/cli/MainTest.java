@@ -1,10 +1,10 @@
 package concord.cli;
 
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import concord.core.Setting;
 import concord.core.Settings;
 import java.io.ByteArrayOutputStream;
@@ -46,7 +46,7 @@ class MainTest {
     }
 
     @Test
-    void version_names_the_release_the_jdk_and_the_formats() {
+    void versionNamesTheReleaseTheJdkAndTheFormats() {
         assertEquals(ExitCode.OK, concord("version"));
 
         assertTrue(
@@ -56,7 +56,7 @@ class MainTest {
     }
 
     @Test
-    void version_tells_programs_the_same() {
+    void versionTellsProgramsTheSame() {
         assertEquals(ExitCode.OK, concord("version", "-o", "json"));
 
         assertTrue(
@@ -68,7 +68,7 @@ class MainTest {
     }
 
     @Test
-    void version_is_an_option_too() {
+    void versionIsAnOptionToo() {
         concord("version");
         String version = out();
         out.reset();
@@ -79,7 +79,7 @@ class MainTest {
     }
 
     @Test
-    void help_of_start_names_every_setting_with_its_default_and_what_is_allowed() {
+    void helpOfStartNamesEverySettingWithItsDefaultAndWhatIsAllowed() {
         assertEquals(ExitCode.OK, concord("start", "--help"));
 
         String help = out().replaceAll("\\s+", " ");
@@ -93,7 +93,7 @@ class MainTest {
     }
 
     @Test
-    void without_a_command_it_says_what_to_do() {
+    void withoutACommandItSaysWhatToDo() {
         assertEquals(ExitCode.USAGE, concord());
 
         assertEquals(
@@ -101,7 +101,7 @@ class MainTest {
     }
 
     @Test
-    void an_unknown_command_is_refused() {
+    void anUnknownCommandIsRefused() {
         assertEquals(ExitCode.USAGE, concord("strat"));
 
         assertEquals(
@@ -110,7 +110,7 @@ class MainTest {
 
     /// picocli would put the words of the file in its place.
     @Test
-    void an_argument_that_begins_with_an_at_sign_is_for_the_command() throws IOException {
+    void anArgumentThatBeginsWithAnAtSignIsForTheCommand() throws IOException {
         Files.writeString(directory.resolve("query.json"), "{\"prefix\": \"a\"}");
         String file = "@" + directory.resolve("query.json");
 
@@ -122,7 +122,7 @@ class MainTest {
     }
 
     @Test
-    void an_option_without_its_value_is_refused() {
+    void anOptionWithoutItsValueIsRefused() {
         assertEquals(ExitCode.USAGE, concord("start", "--data-dir"));
 
         assertEquals(
@@ -134,8 +134,7 @@ class MainTest {
     }
 
     @Test
-    void a_start_with_a_wrong_configuration_tells_all_faults_and_starts_nothing()
-            throws IOException {
+    void aStartWithAWrongConfigurationTellsAllFaultsAndStartsNothing() throws IOException {
         Files.writeString(directory.resolve("concord.yaml"), "nod.id: n2\n");
 
         assertEquals(
@@ -162,7 +161,7 @@ class MainTest {
     }
 
     @Test
-    void a_configuration_file_that_is_named_takes_the_place_of_the_usual_one() throws IOException {
+    void aConfigurationFileThatIsNamedTakesThePlaceOfTheUsualOne() throws IOException {
         Files.writeString(directory.resolve("concord.yaml"), "nonsense: 1\n");
         Files.writeString(directory.resolve("other.yaml"), "log.level: loud\n");
 
@@ -178,7 +177,7 @@ class MainTest {
     }
 
     @Test
-    void a_configuration_file_that_is_named_must_exist() {
+    void aConfigurationFileThatIsNamedMustExist() {
         assertEquals(ExitCode.USAGE, concord("start", "--config=missing.yaml"));
 
         assertEquals(
@@ -190,7 +189,7 @@ class MainTest {
     }
 
     @Test
-    void a_recovery_needs_the_names_of_those_who_are_lost() {
+    void aRecoveryNeedsTheNamesOfThoseWhoAreLost() {
         assertEquals(ExitCode.USAGE, concord("cluster", "recover"));
         assertEquals(ExitCode.USAGE, concord("cluster", "recover", "--lost=n2,", "--nod-id=n1"));
         assertEquals(ExitCode.USAGE, concord("cluster", "recover", "--lost=n2,"));
@@ -215,7 +214,7 @@ class MainTest {
     }
 
     @Test
-    void a_recovery_that_is_refused_says_why() {
+    void aRecoveryThatIsRefusedSaysWhy() {
         assertEquals(ExitCode.FAILED, concord("cluster", "recover", "--lost", "n2,n3"));
 
         assertTrue(
@@ -224,7 +223,7 @@ class MainTest {
     }
 
     @Test
-    void help_of_recover_names_the_settings_too() {
+    void helpOfRecoverNamesTheSettingsToo() {
         assertEquals(ExitCode.OK, concord("cluster", "recover", "--help"));
 
         String help = out().replaceAll("\\s+", " ");
@@ -236,7 +235,7 @@ class MainTest {
 
     @Test
     @Tag("system")
-    void bash_completes_commands_and_options() throws IOException, InterruptedException {
+    void bashCompletesCommandsAndOptions() throws IOException, InterruptedException {
         assertEquals(ExitCode.OK, concord("completion", "bash"));
         Path script = Files.writeString(directory.resolve("completion"), out());
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientDocumentTest {
 
     @Test
-    void the_examples_do_what_the_page_says(@TempDir Path directory) throws Exception {
+    void theExamplesDoWhatThePageSays(@TempDir Path directory) throws Exception {
         Path page = Path.of(System.getProperty("concord.root"), "docs", "client.md");
         JavaExample example = JavaExample.of(page);
         String program = example.code().replace("\"http://127.0.0.1:4000\"", "server");

@@ -103,7 +103,7 @@ class CutListsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_list_that_is_cut_goes_on_and_shows_one_revision(Listing listing) {
+    void aListThatIsCutGoesOnAndShowsOneRevision(Listing listing) {
         List<String> expected = listing.of(concord.store()).map(CutListsTest::said).toList();
         List<String> listed = new ArrayList<>();
         int cuts = 0;
@@ -123,7 +123,7 @@ class CutListsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_list_that_history_no_longer_reaches_ends(Listing listing) {
+    void aListThatHistoryNoLongerReachesEnds(Listing listing) {
         try (Stream<Entry> stream = listing.of(client.store())) {
             Iterator<Entry> it = stream.iterator();
             it.next();
@@ -143,7 +143,7 @@ class CutListsTest {
     }
 
     @Test
-    void a_list_that_nobody_goes_on_with_says_so() {
+    void aListThatNobodyGoesOnWithSaysSo() {
         try (Client impatient =
                         Client.builder(ways.one().address())
                                 .timeout(Duration.ofSeconds(10))
@@ -163,7 +163,7 @@ class CutListsTest {
     }
 
     @Test
-    void a_closed_list_does_not_go_on() {
+    void aClosedListDoesNotGoOn() {
         Stream<Entry> stream = client.store().stream(Range.all());
         Iterator<Entry> it = stream.iterator();
         it.next();

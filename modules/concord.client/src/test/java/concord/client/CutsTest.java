@@ -1,6 +1,5 @@
 package concord.client;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,7 +20,6 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.testkit.Await;
-import concord.testkit.Served;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -76,7 +75,7 @@ class CutsTest {
     }
 
     @Test
-    void writes_take_effect_exactly_once() {
+    void writesTakeEffectExactlyOnce() {
         Store store = client.store();
         int writes = 2_000;
         AtomicBoolean over = new AtomicBoolean();
@@ -92,7 +91,7 @@ class CutsTest {
     }
 
     @Test
-    void a_write_whose_answer_is_lost_is_not_made_twice() {
+    void aWriteWhoseAnswerIsLostIsNotMadeTwice() {
         Store store = client.store();
         store.put("key", Value.of(0));
         ways.one().drop(true);
@@ -109,7 +108,7 @@ class CutsTest {
     }
 
     @Test
-    void what_cannot_be_repeated_tells_that_its_outcome_is_unknown() {
+    void whatCannotBeRepeatedTellsThatItsOutcomeIsUnknown() {
         Store store = client.store();
         store.put("key", Value.of(0));
         ways.one().drop(true);
@@ -122,7 +121,7 @@ class CutsTest {
     }
 
     @Test
-    void a_watch_goes_on_where_it_was_cut() {
+    void aWatchGoesOnWhereItWasCut() {
         Store store = client.store();
         int rounds = 150;
         List<String> expected = new ArrayList<>();
@@ -170,7 +169,7 @@ class CutsTest {
     }
 
     @Test
-    void a_watch_that_history_no_longer_reaches_ends() {
+    void aWatchThatHistoryNoLongerReachesEnds() {
         Store store = client.store();
         store.put("key", Value.of(1));
         try (Watcher watcher = store.watch(Watch.all())) {
@@ -192,11 +191,11 @@ class CutsTest {
         }
     }
 
-    /// The watch has missed nothing, so it does not need the compacted revisions. It learns
-    /// that from a progress message, after ten seconds.
+    /// The watch has missed nothing, so it does not need the compacted revisions. It learns that
+    /// from a progress message, after ten seconds.
     @Test
     @Tag("long")
-    void a_quiet_watch_outlives_the_history_that_it_has_passed() throws Exception {
+    void aQuietWatchOutlivesTheHistoryThatItHasPassed() throws Exception {
         Concord member = Concord.inMemory();
         try (TwoWays told = TwoWays.to(member);
                 Watcher watcher = told.client().store().watch(Watch.key("quiet"))) {
@@ -216,7 +215,7 @@ class CutsTest {
 
     /// Even if each poll is short.
     @Test
-    void a_watch_leaves_a_server_that_never_speaks() {
+    void aWatchLeavesAServerThatNeverSpeaks() {
         try (Watcher watcher = quick().watch(Watch.key("key"))) {
             ways.other().drop(true);
             ways.one().cut();
@@ -229,7 +228,7 @@ class CutsTest {
     }
 
     @Test
-    void a_watch_that_was_interrupted_leaves_a_server_that_never_speaks() {
+    void aWatchThatWasInterruptedLeavesAServerThatNeverSpeaks() {
         try (Watcher watcher = quick().watch(Watch.key("key"))) {
             Thread.currentThread().interrupt();
             assertThrows(ConcordException.Unavailable.class, watcher::next);
@@ -247,7 +246,7 @@ class CutsTest {
     }
 
     @Test
-    void a_watcher_that_nobody_reads_gathers_nothing() throws Exception {
+    void aWatcherThatNobodyReadsGathersNothing() throws Exception {
         int rounds = 150;
         try (Watcher watcher = client.store().watch(Watch.prefix("k"))) {
             for (int round = 0; round < rounds; round++) {
@@ -269,7 +268,7 @@ class CutsTest {
     }
 
     @Test
-    void a_closed_watcher_lets_go_who_waits() throws Exception {
+    void aClosedWatcherLetsGoWhoWaits() throws Exception {
         Watcher watcher = client.store().watch(Watch.all());
         var waiting =
                 CompletableFuture.runAsync(
@@ -280,7 +279,7 @@ class CutsTest {
     }
 
     @Test
-    void a_list_is_whole_or_begun_anew() {
+    void aListIsWholeOrBegunAnew() {
         Store store = client.store();
         for (int i = 0; i < 10; i++) {
             concord.store().bulk(large(i));

@@ -3,10 +3,10 @@ package concord.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import concord.core.Concord;
+import concord.testkit.Served;
 import concord.tls.Authority;
 import concord.tls.CertificatePlan;
 import concord.tls.KeyedCertificate;
-import concord.testkit.Served;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class Ed25519Test {
 
     @Test
-    void a_server_and_a_client_authenticate_each_other(@TempDir Path directory) throws Exception {
+    void aServerAndAClientAuthenticateEachOther(@TempDir Path directory) throws Exception {
         Instant until = Instant.now().plus(Duration.ofDays(1));
         Authority authority = new Authority("CA", Instant.EPOCH, until);
         KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();

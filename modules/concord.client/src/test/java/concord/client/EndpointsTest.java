@@ -37,7 +37,7 @@ class EndpointsTest {
     }
 
     @Test
-    void a_host_name_may_have_an_underscore_as_in_docker(@TempDir Path directory)
+    void aHostNameMayHaveAnUnderscoreAsInDocker(@TempDir Path directory)
             throws IOException, InterruptedException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 shop_kv_1\n");
         try (Concord concord = Concord.inMemory();
@@ -63,7 +63,7 @@ class EndpointsTest {
     }
 
     @Test
-    void the_scheme_may_be_in_capitals() {
+    void theSchemeMayBeInCapitals() {
         try (Concord concord = Concord.inMemory();
                 Served served = Served.over(concord);
                 Client client = Client.connect(served.address().toUpperCase(Locale.ROOT))) {
@@ -78,7 +78,7 @@ class EndpointsTest {
         "http://my_kv:4000/v1, it must be http://host:port",
         "http://ann@my_kv:4000, it must be http://host:port"
     })
-    void a_refusal_says_what_to_do(String endpoint, String advice) {
+    void aRefusalSaysWhatToDo(String endpoint, String advice) {
         var refusal =
                 assertThrows(ConcordException.InvalidRequest.class, () -> Client.builder(endpoint));
 

@@ -18,8 +18,8 @@ import concord.core.Watcher;
 import concord.core.recipe.Counter;
 import concord.core.recipe.Lock;
 import concord.testkit.Await;
-import concord.testkit.TestCluster;
 import concord.testkit.Served;
+import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ class FailoverTest {
     @TempDir Path directory;
 
     @Test
-    void all_that_is_acknowledged_is_there_once_when_the_leader_goes() throws Exception {
+    void allThatIsAcknowledgedIsThereOnceWhenTheLeaderGoes() throws Exception {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             cluster.awaitLeader();
             Map<String, Served> servers = new TreeMap<>();
@@ -121,7 +121,7 @@ class FailoverTest {
 
     /// The other members may lag, and must catch up to the revision.
     @Test
-    void a_list_goes_on_at_another_member() throws Exception {
+    void aListGoesOnAtAnotherMember() throws Exception {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             Concord leader = cluster.awaitLeader();
             List<Served> servers = new ArrayList<>(List.of(Served.over(leader)));
@@ -162,7 +162,7 @@ class FailoverTest {
     }
 
     @Test
-    void recipes_work_over_clients() throws Exception {
+    void recipesWorkOverClients() throws Exception {
         try (Concord concord = Concord.inMemory();
                 Served server = Served.over(concord);
                 Client one = Client.connect(server.address());

@@ -77,7 +77,7 @@ class FailuresTest {
 
     /// Every error code maps to the exception that an embedded store throws.
     @Test
-    void each_code_has_its_exception() {
+    void eachCodeHasItsException() {
         Map<ErrorCode, Class<?>> classes =
                 Map.ofEntries(
                         Map.entry(ErrorCode.INVALID_KEY, ConcordException.InvalidKey.class),
@@ -114,7 +114,7 @@ class FailuresTest {
     }
 
     @Test
-    void a_token_is_shown_and_its_refusal_told() throws Exception {
+    void aTokenIsShownAndItsRefusalTold() throws Exception {
         BlockingQueue<String> shown = new LinkedBlockingQueue<>();
         ServerInterceptor refusing =
                 new ServerInterceptor() {
@@ -157,7 +157,7 @@ class FailuresTest {
     }
 
     @Test
-    void a_server_that_never_answers_gives_way_to_the_next() throws Exception {
+    void aServerThatNeverAnswersGivesWayToTheNext() throws Exception {
         Server deaf =
                 server(
                         new KvGrpc.KvImplBase() {
@@ -192,7 +192,7 @@ class FailuresTest {
 
     /// Nothing is sent before a connection is ready, so even a non-idempotent call can fail over.
     @Test
-    void a_server_that_never_connects_gives_way_to_the_next() throws Exception {
+    void aServerThatNeverConnectsGivesWayToTheNext() throws Exception {
         Server other =
                 server(
                         new LeaseGrpc.LeaseImplBase() {
@@ -221,7 +221,7 @@ class FailuresTest {
 
     /// One more attempt would be one more backup.
     @Test
-    void a_backup_is_not_made_again_when_its_answer_is_lost() throws Exception {
+    void aBackupIsNotMadeAgainWhenItsAnswerIsLost() throws Exception {
         AtomicInteger made = new AtomicInteger();
         Server losing =
                 server(
@@ -250,7 +250,7 @@ class FailuresTest {
     }
 
     @Test
-    void a_server_without_tls_is_told_as_that() {
+    void aServerWithoutTlsIsToldAsThat() {
         try (Concord member = Concord.inMemory();
                 Served served = Served.over(member);
                 Client client = Client.connect(served.address().replace("http://", "https://"))) {
@@ -262,7 +262,7 @@ class FailuresTest {
     }
 
     @Test
-    void without_any_server_nothing_was_written() {
+    void withoutAnyServerNothingWasWritten() {
         String nowhere = "http://127.0.0.1:" + FreePorts.find(1).getFirst();
         try (Client client = Client.builder(nowhere).timeout(Duration.ofSeconds(2)).connect()) {
             Store store = client.store();
@@ -279,7 +279,7 @@ class FailuresTest {
     }
 
     @Test
-    void a_closed_client_says_so() {
+    void aClosedClientSaysSo() {
         Client client = Client.connect("http://127.0.0.1:1");
         Store store = client.store();
         client.close();
@@ -288,7 +288,7 @@ class FailuresTest {
     }
 
     @Test
-    void a_client_that_is_closed_tells_what_is_known_of_a_write() throws Exception {
+    void aClientThatIsClosedTellsWhatIsKnownOfAWrite() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         Server deaf =
                 server(
@@ -318,7 +318,7 @@ class FailuresTest {
     }
 
     @Test
-    void a_restore_whose_answer_is_lost_tells_that_its_outcome_is_unknown() throws Exception {
+    void aRestoreWhoseAnswerIsLostTellsThatItsOutcomeIsUnknown() throws Exception {
         Server losing =
                 server(
                         new ClusterGrpc.ClusterImplBase() {
@@ -358,7 +358,7 @@ class FailuresTest {
     }
 
     @Test
-    void what_cannot_be_meant_is_refused_at_once() {
+    void whatCannotBeMeantIsRefusedAtOnce() {
         for (String wrong :
                 new String[] {
                     "", "h1:4000", "ftp://h1", "http://", "http://h1/api", "http://h 1"

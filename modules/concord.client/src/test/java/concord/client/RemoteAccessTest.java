@@ -26,7 +26,7 @@ class RemoteAccessTest {
             Settings.builder().set(Settings.AUTH_ENABLED, true).build();
 
     @Test
-    void an_admin_makes_a_role_and_a_token_which_count_until_it_is_revoked() {
+    void anAdminMakesARoleAndATokenWhichCountUntilItIsRevoked() {
         try (Concord member = Concord.inMemory(WITH_TOKENS);
                 Served served = Served.over(member)) {
             String root = member.access().tokens().create("root", List.of("admin")).secret();

@@ -83,7 +83,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void a_kept_backup_is_made_listed_verified_and_restored() {
+    void aKeptBackupIsMadeListedVerifiedAndRestored() {
         member.store().put("a", Value.of(1));
         Backup made = backups.create();
         assertEquals(List.of(made), backups.list());
@@ -99,7 +99,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void a_large_backup_comes_to_the_client_and_goes_back() {
+    void aLargeBackupComesToTheClientAndGoesBack() {
         fill(60);
         Backup made = backups.create(mine);
         assertEquals(60, made.keys());
@@ -112,7 +112,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void a_file_is_sent_to_a_server_that_answers() {
+    void aFileIsSentToAServerThatAnswers() {
         member.store().put("a", Value.of(1));
         String name = backups.create().name();
         Path file = mine.resolve(backups.create(mine).name());
@@ -130,7 +130,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void what_is_damaged_is_refused_with_what_is_wrong() {
+    void whatIsDamagedIsRefusedWithWhatIsWrong() {
         fill(20);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         backups.create(out);
@@ -156,7 +156,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void a_client_that_breaks_off_leaves_nothing_behind() {
+    void aClientThatBreaksOffLeavesNothingBehind() {
         fill(20);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         backups.create(out);
@@ -181,7 +181,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void only_admins_have_them() {
+    void onlyAdminsHaveThem() {
         String secret = member.access().tokens().create("e", List.of("editor")).secret();
         try (Client editor = Client.builder(served.address()).token(secret).connect()) {
             Backups theirs = editor.backups();

@@ -7,8 +7,8 @@ import concord.core.Concord;
 import concord.core.Member;
 import concord.core.Settings;
 import concord.testkit.FreePorts;
-import concord.testkit.TestCluster;
 import concord.testkit.Served;
+import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplaceTest {
 
     @Test
-    void a_dead_member_is_replaced_in_one_change(@TempDir Path directory) {
+    void aDeadMemberIsReplacedInOneChange(@TempDir Path directory) {
         int port = FreePorts.find(1).getFirst();
         String address = "127.0.0.1:" + port;
         try (TestCluster cluster =

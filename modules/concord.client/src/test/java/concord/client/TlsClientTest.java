@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Value;
+import concord.testkit.Served;
 import concord.tls.Authority;
 import concord.tls.CertificatePlan;
 import concord.tls.KeyedCertificate;
-import concord.testkit.Served;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class TlsClientTest {
     }
 
     @Test
-    void both_sides_show_certificates() throws Exception {
+    void bothSidesShowCertificates() throws Exception {
         Authority authority = new Authority("Concord test CA", yesterday, tomorrow);
         Authority stranger = new Authority("Somebody else", yesterday, tomorrow);
         KeyedCertificate server = certificate(authority, "server", true);
@@ -113,7 +113,7 @@ class TlsClientTest {
 
     /// The old certificates become untrusted, so a successful call proves the reload.
     @Test
-    void connections_that_are_made_later_see_new_files() throws Exception {
+    void connectionsThatAreMadeLaterSeeNewFiles() throws Exception {
         write(new Authority("Before", yesterday, tomorrow));
         Map<String, String> settings =
                 Map.of(

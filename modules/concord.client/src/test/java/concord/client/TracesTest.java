@@ -81,7 +81,7 @@ class TracesTest {
     }
 
     @Test
-    void calls_are_part_of_the_trace_of_the_thread_that_asks() throws Exception {
+    void callsArePartOfTheTraceOfTheThreadThatAsks() throws Exception {
         Store store = client.store();
         store.put("key", Value.of(1));
         expect("Kv/Txn ");
@@ -100,7 +100,7 @@ class TracesTest {
     }
 
     @Test
-    void writes_that_are_not_waited_for_are_part_of_it_too() throws Exception {
+    void writesThatAreNotWaitedForArePartOfItToo() throws Exception {
         for (String trace : List.of(ONE, OTHER, "")) {
             current.set(trace);
             var writing = client.store().async().put("key", Value.of(1));
@@ -111,7 +111,7 @@ class TracesTest {
     }
 
     @Test
-    void what_is_no_trace_is_not_sent() throws Exception {
+    void whatIsNoTraceIsNotSent() throws Exception {
         for (String none :
                 List.of("words", "00-" + "0".repeat(32) + "-" + "0".repeat(16) + "-00")) {
             current.set(none);
@@ -121,7 +121,7 @@ class TracesTest {
     }
 
     @Test
-    void what_the_work_is_said_to_belong_to_goes_first() throws Exception {
+    void whatTheWorkIsSaidToBelongToGoesFirst() throws Exception {
         current.set(ONE);
         TraceContext.of(Optional.of(OTHER), Optional.of("vendor=1"))
                 .during(() -> client.store().get("key"));

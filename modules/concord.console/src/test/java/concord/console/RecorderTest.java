@@ -30,7 +30,7 @@ class RecorderTest {
 
     @Test
     @Timeout(60)
-    void counts_each_operation_once_and_ignores_status_polls() throws Exception {
+    void countsEachOperationOnceAndIgnoresStatusPolls() throws Exception {
         try (Concord concord =
                 Concord.inMemory(Settings.defaults(), List.of(recorder), Surroundings.REAL)) {
             concord.store().put("a", Value.of(1));
@@ -49,7 +49,7 @@ class RecorderTest {
 
     @Test
     @Timeout(60)
-    void a_failed_measurement_makes_the_member_not_ready() throws Exception {
+    void aFailedMeasurementMakesTheMemberNotReady() throws Exception {
         Observer failing =
                 new Observer() {
                     @Override
@@ -74,7 +74,7 @@ class RecorderTest {
     }
 
     @Test
-    void keeps_the_newest_events() throws Exception {
+    void keepsTheNewestEvents() throws Exception {
         for (int term = 1; term <= 60; term++) {
             recorder.on(new Event.LeaderChanged("n1", "n2", term));
         }
@@ -84,7 +84,7 @@ class RecorderTest {
     }
 
     @Test
-    void percentiles_are_within_five_percent() {
+    void percentilesAreWithinFivePercent() {
         var latencies = new Latencies();
         for (long millis = 0; millis < 999; millis++) {
             latencies.record(millis * 1_000_000);

@@ -23,7 +23,7 @@ class WebConsoleTest {
     /// No HTTP server is linked here, so `auto` means off.
     @ParameterizedTest
     @CsvSource({"true, 1", "ON, 1", "false, 0", "auto, 0"})
-    void records_only_when_enabled(String enabled, int pages) {
+    void recordsOnlyWhenEnabled(String enabled, int pages) {
         try (Concord concord =
                 Concord.inMemory(Settings.parse(Map.of("console.enabled", enabled)))) {
             assertEquals(pages, concord.pages().size());
@@ -32,12 +32,12 @@ class WebConsoleTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1, true", "::1, true", "localhost, true", "0.0.0.0, false", "::, false"})
-    void recognises_loopback(String host, boolean expected) {
+    void recognisesLoopback(String host, boolean expected) {
         assertEquals(expected, WebConsole.isLoopback(host));
     }
 
     @Test
-    void has_every_file_that_the_page_links() {
+    void hasEveryFileThatThePageLinks() {
         var page = UTF_8.decode(console.asset("index.html").orElseThrow().content().duplicate());
         List<String> links =
                 Pattern.compile("(?:src|href)=\"([^\"]+)\"")
@@ -52,7 +52,7 @@ class WebConsoleTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"../app/index.html", "/index.html", "../Assets.class", "vendor", "no.js"})
-    void serves_nothing_else(String name) {
+    void servesNothingElse(String name) {
         assertEquals(Optional.empty(), console.asset(name));
     }
 }

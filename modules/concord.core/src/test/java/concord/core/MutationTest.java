@@ -37,12 +37,12 @@ class MutationTest {
     }
 
     @Test
-    void each_mutation_has_its_own_result() {
+    void eachMutationHasItsOwnResult() {
         assertApplies(concord.store(), concord.store().async());
     }
 
     @Test
-    void an_applications_own_store_applies_mutations_too() {
+    void anApplicationsOwnStoreAppliesMutationsToo() {
         assertApplies(
                 decorated(Store.class, concord.store()),
                 decorated(AsyncStore.class, concord.store().async()));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class MessageJsonTest {
 
     @Test
-    void a_body_of_too_many_items_or_messages_is_refused() {
+    void aBodyOfTooManyItemsOrMessagesIsRefused() {
         for (String body :
                 List.of("{\"success\":[" + "{},".repeat(300_000) + "{}]}", "{}".repeat(300_002))) {
             assertThrows(

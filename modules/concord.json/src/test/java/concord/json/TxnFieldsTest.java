@@ -37,7 +37,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void all_parts_are_read() {
+    void allPartsAreRead() {
         Txn txn =
                 read(
                         """
@@ -63,7 +63,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void writes_are_read() {
+    void writesAreRead() {
         assertEquals(
                 Txn.of(
                         Put.of("a", Value.of(1))
@@ -84,7 +84,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void ranges_are_read() {
+    void rangesAreRead() {
         assertEquals(
                 Txn.of(Range.prefix("a/").limit(3).reversed().withoutValues()),
                 operation(
@@ -96,7 +96,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void a_put_may_have_any_condition() {
+    void aPutMayHaveAnyCondition() {
         for (var condition :
                 Map.of(
                                 "\"expected\": {\"x\": 1.0}",
@@ -122,7 +122,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void what_is_null_is_not_given() {
+    void whatIsNullIsNotGiven() {
         assertEquals(
                 Txn.of(Put.of("a", Value.of(1)).lifetime(Lifetime.lease(7))),
                 operation(
@@ -131,7 +131,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void a_value_keeps_its_digits() {
+    void aValueKeepsItsDigits() {
         Put put =
                 (Put)
                         operation("{\"put\": {\"key\": \"ä\", \"value\": {\"é\": 1.10}}}")
@@ -185,7 +185,7 @@ class TxnFieldsTest {
                 "{\"compare\": [{\"key\": \"a\", \"target\": \"exists\", \"op\": \"<\","
                         + " \"value\": true}]}|must be = or != for 'exists'",
             })
-    void what_is_wrong_is_named(@Nullable String json, String why) {
+    void whatIsWrongIsNamed(@Nullable String json, String why) {
         var wrong =
                 assertThrows(
                         ConcordException.InvalidRequest.class,

@@ -196,7 +196,7 @@ class MessagesTest {
     }
 
     @Test
-    void transactions_and_their_results() {
+    void transactionsAndTheirResults() {
         for (int i = 0; i < ROUNDS; i++) {
             List<Txn.Compare> compares =
                     Stream.generate(() -> new Txn.Compare(key(), condition()))
@@ -219,7 +219,7 @@ class MessagesTest {
     }
 
     @Test
-    void queries_and_changes() {
+    void queriesAndChanges() {
         for (int i = 0; i < ROUNDS; i++) {
             Query query =
                     new Query(
@@ -249,7 +249,7 @@ class MessagesTest {
     }
 
     @Test
-    void what_members_tell_of_themselves() {
+    void whatMembersTellOfThemselves() {
         Instant now = Instant.ofEpochMilli(5);
         for (Role role : Role.values()) {
             Member member = new Member("n1", "h:1", role, random.nextInt(3) - 1);
@@ -277,7 +277,7 @@ class MessagesTest {
     }
 
     @Test
-    void tokens_roles_and_levels() {
+    void tokensRolesAndLevels() {
         Instant now = Instant.ofEpochMilli(5);
         Token token = new Token("id", "name", List.of("a", "b"), now, Optional.of(now));
         assertEquals(token, Access.token(Access.message(token)));
@@ -296,7 +296,7 @@ class MessagesTest {
     }
 
     @Test
-    void deleting_every_key_needs_the_field_all() {
+    void deletingEveryKeyNeedsTheFieldAll() {
         var all = Operations.message(DeleteRange.all());
         assertEquals(DeleteRange.all(), Operations.operation(all));
 

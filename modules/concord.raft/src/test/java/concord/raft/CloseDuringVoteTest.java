@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CloseDuringVoteTest {
 
     @Test
-    void close_waits_until_the_vote_is_saved(@TempDir Path directory) throws Exception {
+    void closeWaitsUntilTheVoteIsSaved(@TempDir Path directory) throws Exception {
         try (Engines members = new Engines(directory, 1, Map.of())) {
             members.open(Map.of("n1", Machine.FIRST_FORMAT));
             Engine engine = members.of("n1");

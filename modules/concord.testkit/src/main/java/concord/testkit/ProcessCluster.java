@@ -1,19 +1,17 @@
 package concord.testkit;
 
-import java.util.ArrayList;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// A test cluster of real server processes on local ports, which a test can kill, stop and restart.
@@ -85,27 +83,32 @@ public final class ProcessCluster implements AutoCloseable {
 
     private void run(String id, Path program) {
         ProcessBuilder process =
-                ServerProcess.prepare(new ArrayList<>(List.of(
-                        program.toString(),
-                        "start",
-                        "--node-id",
-                        id,
-                        "--cluster-name",
-                        "test",
-                        "--data-dir",
-                        directory.resolve(id).toString(),
-                        "--http-port",
-                        Integer.toString(of(id).http),
-                        "--metrics-port",
-                        Integer.toString(of(id).metrics),
-                        "--raft-host",
-                        "127.0.0.1",
-                        "--raft-port",
-                        Integer.toString(of(id).raft),
-                        "--cluster-members",
-                        ports.entrySet().stream()
-                                .map(each -> each.getKey() + "@127.0.0.1:" + each.getValue().raft)
-                                .collect(Collectors.joining(",")))));
+                ServerProcess.prepare(
+                        new ArrayList<>(
+                                List.of(
+                                        program.toString(),
+                                        "start",
+                                        "--node-id",
+                                        id,
+                                        "--cluster-name",
+                                        "test",
+                                        "--data-dir",
+                                        directory.resolve(id).toString(),
+                                        "--http-port",
+                                        Integer.toString(of(id).http),
+                                        "--metrics-port",
+                                        Integer.toString(of(id).metrics),
+                                        "--raft-host",
+                                        "127.0.0.1",
+                                        "--raft-port",
+                                        Integer.toString(of(id).raft),
+                                        "--cluster-members",
+                                        ports.entrySet().stream()
+                                                .map(each ->
+                                                        each.getKey()
+                                                                + "@127.0.0.1:"
+                                                                + each.getValue().raft)
+                                                .collect(Collectors.joining(",")))));
         process.command().addAll(options);
         process.redirectErrorStream(true);
         process.redirectOutput(
@@ -215,7 +218,7 @@ public final class ProcessCluster implements AutoCloseable {
     /// Kills a member as `kill -9` does and waits until it is gone.
     public void kill(String id) {
         process(id).kill().end();
-running.remove(id);
+        running.remove(id);
     }
 
     /// Stops a member gracefully with SIGTERM and waits for it to exit.

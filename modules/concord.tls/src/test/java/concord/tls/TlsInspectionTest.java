@@ -57,12 +57,12 @@ class TlsInspectionTest {
         "10.0.0.8, false",
         "fd00:0:0::7, true",
     })
-    void names_and_addresses_are_covered_or_not(String host, boolean covered) throws IOException {
+    void namesAndAddressesAreCoveredOrNot(String host, boolean covered) throws IOException {
         assertEquals(covered, inspect(UNTIL).covers(host));
     }
 
     @Test
-    void it_names_who_expires_first() throws IOException {
+    void itNamesWhoExpiresFirst() throws IOException {
         TlsInspection all = inspect(UNTIL);
         assertEquals("CN=n1", all.nameOfFirst());
         assertEquals(UNTIL, all.until());

@@ -59,7 +59,7 @@ class AccessCallsTest {
     }
 
     @Test
-    void without_a_token_everything_but_health_is_refused() {
+    void withoutATokenEverythingButHealthIsRefused() {
         var open = server.client();
         CallServer.refused(
                 Status.Code.UNAUTHENTICATED,
@@ -77,7 +77,7 @@ class AccessCallsTest {
     }
 
     @Test
-    void a_grant_holds_inside_its_prefix_and_nowhere_else() {
+    void aGrantHoldsInsideItsPrefixAndNowhereElse() {
         assertTrue(kv().put(CallServer.put("a/1", "1")).getRevision() > 0);
         assertEquals("1", kv().get(get("a/1")).getEntry().getValue().getJson());
         forbidden(() -> kv().put(CallServer.put("b/1", "1")));
@@ -90,7 +90,7 @@ class AccessCallsTest {
     }
 
     @Test
-    void members_are_changed_by_admins_alone() {
+    void membersAreChangedByAdminsAlone() {
         var cluster = ClusterGrpc.newBlockingStub(server.client(limited.secret()));
         assertEquals(1, cluster.members(MembersRequest.getDefaultInstance()).getMembersCount());
         forbidden(() ->
@@ -102,7 +102,7 @@ class AccessCallsTest {
     }
 
     @Test
-    void a_watch_ends_when_its_token_is_revoked() {
+    void aWatchEndsWhenItsTokenIsRevoked() {
         var access = server.concord().access();
         IssuedToken brief = access.tokens().create("brief", List.of("of-a"));
         Iterator<WatchResponse> changes =

@@ -85,7 +85,7 @@ class AccessTest {
     }
 
     @Test
-    void every_route_but_the_open_ones_wants_a_token() throws Exception {
+    void everyRouteButTheOpenOnesWantsAToken() throws Exception {
         int open = 0;
         for (Route route : Api.routes(server.concord())) {
             String path = route.path().toString();
@@ -120,7 +120,7 @@ class AccessTest {
         "GET,/leases",
         "GET,/indexes?unknown=1",
     })
-    void without_a_token_nothing_else_is_looked_at(String method, String path) throws Exception {
+    void withoutATokenNothingElseIsLookedAt(String method, String path) throws Exception {
         var answer = send("", method, path, "not even JSON");
         Expect.refused(401, "UNAUTHORIZED", "there is no token", answer);
         assertEquals(
@@ -129,14 +129,14 @@ class AccessTest {
     }
 
     @Test
-    void routing_comes_before_the_token() throws Exception {
+    void routingComesBeforeTheToken() throws Exception {
         Expect.refused(404, "NOT_FOUND", "no route matches", get("", "/nothing"));
         Expect.refused(
                 405, "METHOD_NOT_ALLOWED", "POST is not allowed", send("", "POST", "/status", ""));
     }
 
     @Test
-    void a_token_comes_in_either_header() throws Exception {
+    void aTokenComesInEitherHeader() throws Exception {
         for (String scheme : List.of("Bearer ", "bearer ", "BEARER  ")) {
             assertEquals(
                     200,
@@ -201,8 +201,7 @@ class AccessTest {
                 "POST|/roles|{\"name\":\"own\",\"grants\":[{\"permissions\":[\"admin\"],\"prefix\":\"\"}]}",
                 "DELETE|/roles/own|``",
             })
-    void beyond_its_grant_a_token_does_nothing(String method, String path, String body)
-            throws Exception {
+    void beyondItsGrantATokenDoesNothing(String method, String path, String body) throws Exception {
         long before = server.concord().status().revision();
         HttpResponse<String> answer = send(limited, method, path, body);
         Expect.refused(403, "FORBIDDEN", "permission on", answer);
@@ -227,12 +226,12 @@ class AccessTest {
                 "GET|/status|``",
                 "GET|/cluster/members|``",
             })
-    void within_it_it_does_as_before(String method, String path, String body) throws Exception {
+    void withinItItDoesAsBefore(String method, String path, String body) throws Exception {
         assertEquals(200, send(limited, method, path, body).statusCode());
     }
 
     @Test
-    void tokens_are_made_shown_once_listed_and_revoked() throws Exception {
+    void tokensAreMadeShownOnceListedAndRevoked() throws Exception {
         HttpResponse<String> made =
                 send(
                         admin,
@@ -259,7 +258,7 @@ class AccessTest {
     }
 
     @Test
-    void a_token_is_revoked_by_its_secret_too() throws Exception {
+    void aTokenIsRevokedByItsSecretToo() throws Exception {
         IssuedToken leaked = server.concord().access().tokens().create("leaked", List.of("viewer"));
 
         Expect.ok("{\"revoked\":true}", send(admin, "DELETE", "/tokens/" + leaked.secret(), ""));
@@ -284,7 +283,7 @@ class AccessTest {
                 "/nothing/%s",
                 "/watch?types=%s",
             })
-    void no_answer_repeats_a_secret(String path) throws Exception {
+    void noAnswerRepeatsASecret(String path) throws Exception {
         String secret = "ccd_" + "aB3-_xY9".repeat(5) + "abc";
         HttpResponse<String> answer =
                 server.send(
@@ -298,7 +297,7 @@ class AccessTest {
     }
 
     @Test
-    void roles_are_made_listed_and_removed() throws Exception {
+    void rolesAreMadeListedAndRemoved() throws Exception {
         String role =
                 "{\"name\":\"x\",\"grants\":[{\"permissions\":[\"write\",\"read\"],\"prefix\":\"x/\"}]}";
         String shown =
@@ -343,7 +342,7 @@ class AccessTest {
                         + " of"
                         + " the role is",
             })
-    void what_is_no_token_or_role_is_refused(String path, String body, int status, String message)
+    void whatIsNoTokenOrRoleIsRefused(String path, String body, int status, String message)
             throws Exception {
         HttpResponse<String> answer = send(admin, "POST", path, body);
         assertEquals(status, answer.statusCode(), answer.body());
@@ -351,7 +350,7 @@ class AccessTest {
     }
 
     @Test
-    void a_watch_under_way_ends_when_its_token_is_revoked() throws Exception {
+    void aWatchUnderWayEndsWhenItsTokenIsRevoked() throws Exception {
         try (Wire wire = server.wire()) {
             wire.send(
                     "GET /api/v1/watch?prefix=a/ HTTP/1.1\nHost: test\nAuthorization: Bearer "
@@ -365,7 +364,7 @@ class AccessTest {
     }
 
     @Test
-    void whoever_tries_on_and_on_is_told_to_wait_and_others_are_not() throws Exception {
+    void whoeverTriesOnAndOnIsToldToWaitAndOthersAreNot() throws Exception {
         HttpResponse<String> last = get("ccd_wrong", "/status");
         for (int i = 0; i < 20; i++) {
             last = get("ccd_wrong", "/status");
@@ -376,7 +375,7 @@ class AccessTest {
     }
 
     @Test
-    void without_auth_no_header_is_needed_and_none_is_looked_at() throws Exception {
+    void withoutAuthNoHeaderIsNeededAndNoneIsLookedAt() throws Exception {
         try (TestServer open = new TestServer()) {
             assertEquals(200, open.get("/status").statusCode());
             for (String header : List.of("Bearer wrong", "Basic x", "")) {

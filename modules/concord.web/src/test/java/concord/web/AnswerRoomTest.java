@@ -81,8 +81,7 @@ class AnswerRoomTest {
                 "POST /api/v1/txn HTTP/1.1\nHost: test\nContent-Type: application/json\n"
                         + "Content-Length: 37\n\n{\"success\":[{\"get\":{\"key\":\"large\"}}]}",
             })
-    void is_taken_by_an_answer_until_it_is_sent_and_holds_up_only_large_reads(String request)
-            throws Exception {
+    void isTakenByAnAnswerUntilItIsSentAndHoldsUpOnlyLargeReads(String request) throws Exception {
 
         try (Wire _ = stalled(GET, 1);
                 Wire _ = stalled(request, 2)) {
@@ -102,7 +101,7 @@ class AnswerRoomTest {
     }
 
     @Test
-    void is_awaited_by_a_large_read() throws Exception {
+    void isAwaitedByALargeRead() throws Exception {
 
         try (Wire first = stalled(GET, 1);
                 Wire _ = stalled(GET, 2);
@@ -114,7 +113,7 @@ class AnswerRoomTest {
 
     @ParameterizedTest
     @ValueSource(strings = {GET, "GET /api/v1/kv?prefix=large HTTP/1.1\nHost: test\n\n"})
-    void is_taken_from_a_client_that_has_stopped_reading(String request) throws Exception {
+    void isTakenFromAClientThatHasStoppedReading(String request) throws Exception {
         server.close();
         start(SHORT);
         try (Wire _ = stalled(request, 1);
@@ -127,7 +126,7 @@ class AnswerRoomTest {
     }
 
     @Test
-    void is_shared_by_watchers_that_do_not_read() throws Exception {
+    void isSharedByWatchersThatDoNotRead() throws Exception {
         server.close();
         start(SHORT);
         String watch = "GET /api/v1/watch?key=large&from_revision=1 HTTP/1.1\nHost: test\n\n";
@@ -145,7 +144,7 @@ class AnswerRoomTest {
                 "PUT /api/v1/kv/large?return_previous=true HTTP/1.1\nHost: test\n"
                         + "Content-Type: application/octet-stream\nContent-Length: 1\n\n1",
             })
-    void is_taken_by_what_a_write_returns(String request) throws Exception {
+    void isTakenByWhatAWriteReturns(String request) throws Exception {
 
         try (Wire _ = stalled(GET, 1);
                 Wire write = stalled(request, 2)) {
@@ -155,7 +154,7 @@ class AnswerRoomTest {
     }
 
     @Test
-    void an_answer_that_is_read_late_is_whole() throws Exception {
+    void anAnswerThatIsReadLateIsWhole() throws Exception {
         server.close();
         start(SHORT);
         try (Wire slow = server.wire()) {
@@ -168,7 +167,7 @@ class AnswerRoomTest {
     }
 
     @Test
-    void is_given_back_when_the_client_does_not_read_for_long() throws Exception {
+    void isGivenBackWhenTheClientDoesNotReadForLong() throws Exception {
         var held = new CountDownLatch(1);
         Route route =
                 Route.get(

@@ -93,7 +93,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void lines_come_back_byte_for_byte_as_they_are() throws Exception {
+    void linesComeBackByteForByteAsTheyAre() throws Exception {
         HttpResponse<String> answer = get("/audit");
         assertEquals(200, answer.statusCode());
         assertEquals(
@@ -104,7 +104,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void what_is_logged_while_an_answer_is_sent_still_belongs_to_its_request() throws Exception {
+    void whatIsLoggedWhileAnAnswerIsSentStillBelongsToItsRequest() throws Exception {
         try (Concord concord =
                         Concord.inMemory(Settings.defaults(), List.of(trail), Surroundings.REAL);
                 TestServer server = TestServer.over(concord)) {
@@ -114,7 +114,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void every_parameter_is_understood() throws Exception {
+    void everyParameterIsUnderstood() throws Exception {
         var answer =
                 get(
                         "/audit?operation=kv.*&from=2026-11-26T10:00:00Z&to=2026-11-27&user=t1"
@@ -132,7 +132,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void what_is_not_understood_is_refused() throws Exception {
+    void whatIsNotUnderstoodIsRefused() throws Exception {
         for (String wrong :
                 List.of("from=yesterday", "limit=0", "order=up", "result=denied", "key=k")) {
             var answer = get("/audit?" + wrong);
@@ -142,7 +142,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void a_member_without_a_trail_says_so() throws Exception {
+    void aMemberWithoutATrailSaysSo() throws Exception {
         try (TestServer server = new TestServer()) {
             var answer = server.get("/audit");
             assertEquals(404, answer.statusCode());
@@ -151,7 +151,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void it_is_for_admins() throws Exception {
+    void itIsForAdmins() throws Exception {
         Settings settings = Settings.builder().set(Settings.AUTH_ENABLED, true).build();
         try (Concord concord = Concord.inMemory(settings, List.of(trail), Surroundings.REAL);
                 TestServer server = TestServer.over(concord)) {

@@ -63,7 +63,7 @@ class AuthCallsTest {
     }
 
     @Test
-    void a_token_is_made_shown_and_revoked() {
+    void aTokenIsMadeShownAndRevoked() {
         var request =
                 CreateTokenRequest.newBuilder()
                         .setName("app")
@@ -102,7 +102,7 @@ class AuthCallsTest {
     }
 
     @Test
-    void a_role_is_made_shown_and_dropped() {
+    void aRoleIsMadeShownAndDropped() {
         AccessRole role =
                 role("of-a", "a/", Permission.PERMISSION_READ, Permission.PERMISSION_DELETE);
         put(role);
@@ -126,7 +126,7 @@ class AuthCallsTest {
     }
 
     @Test
-    void what_is_not_possible_is_said() {
+    void whatIsNotPossibleIsSaid() {
         invalid("permissions of a grant", () -> put(role("x", "a/")));
         invalid(
                 "permissions of a grant",
@@ -170,7 +170,7 @@ class AuthCallsTest {
 
     /// Tries each method with each built-in role, a limited role and no token.
     @Test
-    void only_admins_may() {
+    void onlyAdminsMay() {
         put(role("limited-admin", "a/", Permission.PERMISSION_ADMIN));
         for (String role : List.of("editor", "viewer", "limited-admin")) {
             var tokens = server.concord().access().tokens();

@@ -18,7 +18,7 @@ class BackupDocumentTest {
             Path.of(System.getProperty("concord.root", "../.."), "docs", "backup.md");
 
     @Test
-    void shows_what_the_server_does(@TempDir Path directory) throws Exception {
+    void showsWhatTheServerDoes(@TempDir Path directory) throws Exception {
         List<ShellExample> examples = ShellExample.of(DOCUMENT);
         assertTrue(examples.size() > 5, () -> "only " + examples);
         Settings settings =

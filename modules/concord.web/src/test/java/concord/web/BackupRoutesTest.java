@@ -90,7 +90,7 @@ class BackupRoutesTest {
     }
 
     @Test
-    void a_backup_is_kept_listed_verified_and_restored() throws Exception {
+    void aBackupIsKeptListedVerifiedAndRestored() throws Exception {
         server.concord().store().put("a", Value.of(1));
         JsonNode made = data(server.post("/backups", ""));
         String name = made.path("name").asText();
@@ -109,7 +109,7 @@ class BackupRoutesTest {
     }
 
     @Test
-    void a_streamed_backup_is_not_kept_and_is_restored_whatever_its_size() throws Exception {
+    void aStreamedBackupIsNotKeptAndIsRestoredWhateverItsSize() throws Exception {
         byte[] file = large();
         Await.until("the file is gone", () -> filesNow().isEmpty());
         Value before = server.concord().store().get("k/7").orElseThrow().value();
@@ -134,7 +134,7 @@ class BackupRoutesTest {
     }
 
     @Test
-    void what_is_damaged_is_refused_and_changes_nothing() throws Exception {
+    void whatIsDamagedIsRefusedAndChangesNothing() throws Exception {
         byte[] file = large();
         long revision = server.concord().status().revision();
         file[file.length / 2] ^= 1;
@@ -172,7 +172,7 @@ class BackupRoutesTest {
     }
 
     @Test
-    void a_client_that_goes_in_the_middle_leaves_nothing_behind() throws Exception {
+    void aClientThatGoesInTheMiddleLeavesNothingBehind() throws Exception {
         byte[] file = large();
         long revision = server.concord().status().revision();
         try (Wire wire = server.wire()) {
@@ -185,14 +185,14 @@ class BackupRoutesTest {
     }
 
     @Test
-    void old_ones_are_deleted_by_the_settings() throws Exception {
+    void oldOnesAreDeletedByTheSettings() throws Exception {
         server.post("/backups", "");
         assertEquals("[]", data(server.delete("/backups")).path("deleted").toString());
         assertEquals(1, files().size());
     }
 
     @Test
-    void only_admins_have_them() throws Exception {
+    void onlyAdminsHaveThem() throws Exception {
         try (TestServer guarded =
                 new TestServer(settings().set(Settings.AUTH_ENABLED, true).build())) {
             Concord concord = guarded.concord();

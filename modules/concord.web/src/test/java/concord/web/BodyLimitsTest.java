@@ -35,7 +35,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void a_value_of_the_limit_is_stored() throws Exception {
+    void aValueOfTheLimitIsStored() throws Exception {
         String text = "\"" + "a".repeat(LIMIT - 2) + "\"";
         for (BodyPublisher body : List.of(sized(LIMIT), chunked(LIMIT))) {
             assertEquals(200, server.put("/kv/a", RAW, body).statusCode());
@@ -46,7 +46,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void white_space_does_not_count_as_value() throws Exception {
+    void whiteSpaceDoesNotCountAsValue() throws Exception {
         String text = "\"" + "a".repeat(LIMIT - 2) + "\"";
         String spaces = " ".repeat(10_000);
 
@@ -54,7 +54,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void a_json_value_of_one_byte_more_is_refused() throws Exception {
+    void aJsonValueOfOneByteMoreIsRefused() throws Exception {
         String text = "\"" + "a".repeat(LIMIT - 1) + "\"";
 
         Expect.refused(
@@ -65,7 +65,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void raw_bytes_of_one_byte_more_are_refused() throws Exception {
+    void rawBytesOfOneByteMoreAreRefused() throws Exception {
         for (BodyPublisher body : List.of(sized(LIMIT + 1), chunked(LIMIT + 1))) {
             Expect.refused(
                     413,
@@ -76,7 +76,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void a_far_longer_body_is_refused_and_the_client_gets_to_know_why() throws Exception {
+    void aFarLongerBodyIsRefusedAndTheClientGetsToKnowWhy() throws Exception {
         // Its client is still sending when the answer is on its way.
         for (String type : List.of(JSON, RAW)) {
             for (BodyPublisher body : List.of(sized(16 * LIMIT), chunked(16 * LIMIT))) {
@@ -90,7 +90,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void an_announced_length_is_refused_before_any_of_it_is_sent() throws Exception {
+    void anAnnouncedLengthIsRefusedBeforeAnyOfItIsSent() throws Exception {
         try (Wire wire = server.wire()) {
             wire.send("PUT /api/v1/kv/refused HTTP/1.1\nHost: test\nContent-Type: " + RAW)
                     .send("\nContent-Length: 9000000000\n\n");
@@ -99,7 +99,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void a_client_that_asks_first_is_told_without_sending() throws Exception {
+    void aClientThatAsksFirstIsToldWithoutSending() throws Exception {
         try (Wire wire = server.wire()) {
             String head =
                     "PUT /api/v1/kv/%s HTTP/1.1\nHost: test\nExpect: 100-continue\nContent-Type: "
@@ -115,7 +115,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void an_announced_chunk_is_refused_before_any_of_it_is_sent() throws Exception {
+    void anAnnouncedChunkIsRefusedBeforeAnyOfItIsSent() throws Exception {
         try (Wire wire = server.wire()) {
             wire.send("PUT /api/v1/kv/refused HTTP/1.1\nHost: test\nContent-Type: " + RAW)
                     .send("\nTransfer-Encoding: chunked\n\n3\nabc\n7fffffff\n");
@@ -127,7 +127,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void a_body_that_nobody_wants_does_not_hide_the_answer() throws Exception {
+    void aBodyThatNobodyWantsDoesNotHideTheAnswer() throws Exception {
         for (BodyPublisher body : List.of(sized(LIMIT), chunked(LIMIT), chunked(16 * LIMIT))) {
             Expect.refused(
                     404,

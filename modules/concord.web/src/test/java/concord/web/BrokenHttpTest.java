@@ -41,7 +41,7 @@ class BrokenHttpTest {
                 "GET /api/v1/health HTTP/1.1\nHost: test\nno colon\n\n",
                 "GET /api/v1/health HTTP/1.1\nHost: test\nBad name: x\n\n",
             })
-    void is_refused(String request) throws IOException {
+    void isRefused(String request) throws IOException {
         try (Wire wire = server.wire()) {
             Wire.Received answer = wire.send(request).receive();
 
@@ -62,15 +62,15 @@ class BrokenHttpTest {
                 "Transfer-Encoding: chunked\n\n1\na\n0\nno end\n",
                 "Transfer-Encoding: chunked\n\n;only=extension\n",
             })
-    void a_body_whose_end_is_unknown(String headers) throws IOException {
-        is_refused(
+    void aBodyWhoseEndIsUnknown(String headers) throws IOException {
+        isRefused(
                 "PUT /api/v1/kv/a HTTP/1.1\nHost: test\nContent-Type: application/octet-stream\n"
                         + headers);
     }
 
     @Test
-    void a_line_of_a_body_that_does_not_end() throws IOException {
-        is_refused(
+    void aLineOfABodyThatDoesNotEnd() throws IOException {
+        isRefused(
                 "PUT /api/v1/kv/a HTTP/1.1\nHost: test\nContent-Type: application/octet-stream\n"
                         + "Transfer-Encoding: chunked\n\n1;"
                         + "a".repeat(5_000));
@@ -83,7 +83,7 @@ class BrokenHttpTest {
                 "5 ; extension\nhello\n00\n\n",
                 "2\nhe\n3\nllo\n0\nChecksum: 1\nAnother: 2\n\n",
             })
-    void chunks_may_have_extensions_and_trailers(String body) throws IOException {
+    void chunksMayHaveExtensionsAndTrailers(String body) throws IOException {
         String put =
                 """
                 PUT /api/v1/kv/chunked HTTP/1.1
@@ -103,7 +103,7 @@ class BrokenHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://test", "HTTPS://other.example:81"})
-    void a_request_may_name_its_host_before_the_path(String host) throws IOException {
+    void aRequestMayNameItsHostBeforeThePath(String host) throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("GET " + host + "/api/v1/health/live HTTP/1.1\nHost: test\n\n");
             assertEquals(200, wire.receive().status());
@@ -113,7 +113,7 @@ class BrokenHttpTest {
     }
 
     @Test
-    void a_request_line_that_is_too_long() throws IOException {
+    void aRequestLineThatIsTooLong() throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/kv/" + "a".repeat(10_000) + " HTTP/1.1\nHost: test\n\n");
             Expect.refused(414, "INVALID_REQUEST", "the limit of 8192 bytes", wire.receive());
@@ -121,7 +121,7 @@ class BrokenHttpTest {
     }
 
     @Test
-    void headers_that_are_too_long() throws IOException {
+    void headersThatAreTooLong() throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/health HTTP/1.1\nHost: test\n")
                     .send("X-Long: " + "a".repeat(20_000) + "\n\n");
@@ -130,7 +130,7 @@ class BrokenHttpTest {
     }
 
     @Test
-    void a_body_that_is_compressed() throws IOException {
+    void aBodyThatIsCompressed() throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("PUT /api/v1/kv/a HTTP/1.1\nHost: test\nContent-Type: application/json\n")
                     .send("Content-Length: 1\nContent-Encoding: gzip\n\n");
@@ -140,7 +140,7 @@ class BrokenHttpTest {
     }
 
     @Test
-    void a_request_that_breaks_off_changes_nothing() throws IOException {
+    void aRequestThatBreaksOffChangesNothing() throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("PUT /api/v1/kv/broken HTTP/1.1\nHost: test\nContent-Length: 100\n")
                     .send("Content-Type: application/octet-stream\n\nonly this");
@@ -151,7 +151,7 @@ class BrokenHttpTest {
     }
 
     @Test
-    void a_client_that_asks_for_the_connection_to_be_closed_sees_it_closed() throws IOException {
+    void aClientThatAsksForTheConnectionToBeClosedSeesItClosed() throws IOException {
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/health/live HTTP/1.1\nHost: test\nConnection: close\n\n");
             Wire.Received answer = wire.receive();
@@ -163,7 +163,7 @@ class BrokenHttpTest {
     }
 
     @Test
-    void requests_may_be_sent_ahead_of_the_answers() throws IOException {
+    void requestsMayBeSentAheadOfTheAnswers() throws IOException {
         String live = "GET /api/v1/health/live HTTP/1.1\nHost: test\n\n";
         try (Wire wire = server.wire()) {
             wire.send(live + live + live);

@@ -28,7 +28,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void bulk_puts_reads_touches_and_deletes() throws Exception {
+    void bulkPutsReadsTouchesAndDeletes() throws Exception {
         Expect.ok(
                 "{\"a\":{\"status\":\"ok\"},\"b\":{\"status\":\"ok\"}}",
                 server.post(
@@ -68,13 +68,13 @@ class BulkAndTxnRoutesTest {
                 "{\"operations\":[{\"key\":\"a\",\"value\":1,\"ttl\":-1}]}|operations[0].ttl must be",
                 "{\"operations\":[{\"key\":\"a\",\"value\":1,\"x\":1}]}|unknown field 'x' in operations[0]",
             })
-    void a_bulk_that_is_wrong_does_nothing(String body, String message) throws Exception {
+    void aBulkThatIsWrongDoesNothing(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/kv/bulk", body));
         assertEquals(0, server.concord().status().revision());
     }
 
     @Test
-    void a_key_that_is_none_and_too_many_operations() throws Exception {
+    void aKeyThatIsNoneAndTooManyOperations() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_KEY",
@@ -88,7 +88,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void a_transaction_takes_one_branch_at_one_revision() throws Exception {
+    void aTransactionTakesOneBranchAtOneRevision() throws Exception {
         String txn =
                 "{\"compare\":[{\"key\":\"n\",\"target\":\"exists\",\"op\":\"=\",\"value\":false}],"
                         + "\"success\":[{\"put\":{\"key\":\"n\",\"value\":1}},{\"get\":{\"key\":\"n\"}},"
@@ -113,7 +113,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void an_idempotency_key_lets_it_happen_once() throws Exception {
+    void anIdempotencyKeyLetsItHappenOnce() throws Exception {
         String txn =
                 "{\"success\":[{\"put\":{\"key\":\"n\",\"value\":1}}],\"idempotency_key\":\"k\"}";
         String answer =
@@ -135,7 +135,7 @@ class BulkAndTxnRoutesTest {
         "lease,0,=,true",
         "exists,true,!=,false",
     })
-    void every_target_is_compared(String target, String value, String op, boolean succeeds)
+    void everyTargetIsCompared(String target, String value, String op, boolean succeeds)
             throws Exception {
         server.put("/kv/n", "{\"value\":{\"x\":1}}");
         String compare =
@@ -169,12 +169,12 @@ class BulkAndTxnRoutesTest {
                 "{\"success\":[{\"touch\":{\"key\":\"a\"}}]}|success[0].touch has no field 'ttl'",
                 "{\"then\":[]}|unknown field 'then' in the body",
             })
-    void a_transaction_that_is_none(String body, String message) throws Exception {
+    void aTransactionThatIsNone(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/txn", body));
     }
 
     @Test
-    void answers_that_are_large_are_sent_while_they_are_made() throws Exception {
+    void answersThatAreLargeAreSentWhileTheyAreMade() throws Exception {
         String text = "\"" + "large ".repeat(50_000) + "\"";
         server.put("/kv/a", "{\"value\":" + text + "}");
         String bulk = server.post("/kv/bulk/get", "{\"keys\":[\"a\",\"b\"]}").body();
@@ -187,7 +187,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void what_is_more_than_one_answer_may_have_is_refused() throws Exception {
+    void whatIsMoreThanOneAnswerMayHaveIsRefused() throws Exception {
         List<String> keys = List.of("a", "b", "c", "d", "e");
         for (String key : keys) {
             // Deflated it is a few kilobytes.
@@ -210,7 +210,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void a_nested_transaction_deletes_a_range() throws Exception {
+    void aNestedTransactionDeletesARange() throws Exception {
         server.post(
                 "/kv/bulk",
                 """
@@ -231,7 +231,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void deleting_every_key_needs_the_field_all() throws Exception {
+    void deletingEveryKeyNeedsTheFieldAll() throws Exception {
         server.post("/kv/bulk", "{\"operations\":[{\"key\":\"a\",\"value\":1}]}");
         String delete = "{\"success\":[{\"delete_range\":";
         for (String range : List.of("{}", "{\"prefix\":\"\"}", "{\"prefix\":\"a\",\"all\":true}")) {

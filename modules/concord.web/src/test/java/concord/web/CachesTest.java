@@ -16,7 +16,7 @@ class CachesTest {
     }
 
     @Test
-    void keep_nothing_unless_they_are_told_so() throws Exception {
+    void keepNothingUnlessTheyAreToldSo() throws Exception {
         try (TestServer server = new TestServer()) {
             server.concord().store().put("a", Value.of(1));
             for (String path :
@@ -38,7 +38,7 @@ class CachesTest {
     }
 
     @Test
-    void may_ask_whether_a_value_is_still_right() throws Exception {
+    void mayAskWhetherAValueIsStillRight() throws Exception {
         try (TestServer server = new TestServer()) {
             server.concord().store().put("a", Value.of(1));
             HttpResponse<String> first = server.get("/kv/a");
@@ -53,7 +53,7 @@ class CachesTest {
     }
 
     @Test
-    void keep_no_value_that_was_shown_to_a_token() throws Exception {
+    void keepNoValueThatWasShownToAToken() throws Exception {
         Settings settings = Settings.builder().set(Settings.AUTH_ENABLED, true).build();
         try (TestServer server = new TestServer(settings)) {
             server.concord().store().put("a", Value.of(1));

@@ -100,7 +100,7 @@ class CallErrorsTest {
     }
 
     @Test
-    void every_code_has_a_row() {
+    void everyCodeHasARow() {
         Set<ErrorCode> missing = EnumSet.allOf(ErrorCode.class);
         rows().forEach(row -> missing.remove(ErrorCode.valueOf(row.code())));
         assertEquals(Set.of(), missing);
@@ -108,7 +108,7 @@ class CallErrorsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void a_failure_has_its_status_its_code_and_its_message(Row row) {
+    void aFailureHasItsStatusItsCodeAndItsMessage(Row row) {
         Logger log = Logger.getLogger("concord.web"); // held, lest its level be forgotten
         log.setLevel(Level.OFF);
         Method<?, ?> failing =
@@ -135,7 +135,7 @@ class CallErrorsTest {
     }
 
     @Test
-    void what_is_not_there_is_unimplemented() {
+    void whatIsNotThereIsUnimplemented() {
         try (CallServer server = new CallServer(List.of())) {
             var kv = KvGrpc.newBlockingStub(server.client());
             var e =
@@ -150,7 +150,7 @@ class CallErrorsTest {
     }
 
     @Test
-    void the_deadline_of_a_call_is_the_time_that_its_operation_may_take() {
+    void theDeadlineOfACallIsTheTimeThatItsOperationMayTake() {
         AtomicReference<Duration> left = new AtomicReference<>();
         Method<?, ?> telling =
                 Method.single(

@@ -50,7 +50,7 @@ class CancelledCallsTest {
     }
 
     @Test
-    void answered_calls_may_be_cancelled_all_at_once() throws IOException {
+    void answeredCallsMayBeCancelledAllAtOnce() throws IOException {
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             for (int i = 0; i < CALLS; i++) {
                 client.call(2 * i + 1, RANGE);
@@ -65,7 +65,7 @@ class CancelledCallsTest {
     }
 
     @Test
-    void a_flood_of_calls_that_are_cancelled_at_once_ends_its_connection() throws IOException {
+    void aFloodOfCallsThatAreCancelledAtOnceEndsItsConnection() throws IOException {
         var flood = new ByteArrayOutputStream();
         for (int i = 0; i < 2 * CALLS; i++) {
             flood.writeBytes(FrameClient.headers(2 * i + 1, RANGE));

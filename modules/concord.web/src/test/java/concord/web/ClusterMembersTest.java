@@ -36,7 +36,7 @@ class ClusterMembersTest {
     @TempDir Path directory;
 
     @Test
-    void come_lead_and_go() throws Exception {
+    void comeLeadAndGo() throws Exception {
         try (TestCluster cluster = TestCluster.of(2).electionTimeout(CALM).start(directory)) {
             cluster.awaitLeader();
             String address = "127.0.0.1:" + FreePorts.find(1).getFirst();
@@ -72,7 +72,7 @@ class ClusterMembersTest {
     }
 
     @Test
-    void are_not_known_without_a_leader_and_the_status_is() throws Exception {
+    void areNotKnownWithoutALeaderAndTheStatusIs() throws Exception {
         try (TestCluster cluster = TestCluster.of(2).start(directory)) {
             String leader = cluster.awaitLeader().status().node();
             cluster.stop(leader);

@@ -27,7 +27,7 @@ class ClusterRoutesTest {
     }
 
     @Test
-    void the_only_member_is_listed() throws Exception {
+    void theOnlyMemberIsListed() throws Exception {
         Expect.ok(
                 "{\"cluster\":{\"name\":\"concord\",\"id\":\"memory\"},\"members\":["
                         + "{\"id\":\"n1\",\"address\":null,\"role\":\"leader\","
@@ -36,13 +36,13 @@ class ClusterRoutesTest {
     }
 
     @Test
-    void it_leads_and_agrees_with_itself() throws Exception {
+    void itLeadsAndAgreesWithItself() throws Exception {
         Expect.ok("{\"leader\":\"n1\"}", server.post("/cluster/leader", "{\"id\":\"n1\"}"));
         Expect.ok("{\"index\":0,\"hashes\":{},\"agree\":true}", server.get("/cluster/states"));
     }
 
     @Test
-    void it_gets_no_others() throws Exception {
+    void itGetsNoOthers() throws Exception {
         String why = "a store in memory has no other members";
         Expect.refused(400, "INVALID_REQUEST", why, server.post("/cluster/members", OTHER));
         Expect.refused(400, "INVALID_REQUEST", why, server.delete("/cluster/members?id=n1"));
@@ -70,12 +70,12 @@ class ClusterRoutesTest {
                 "{\"id\":\"n2\"|malformed JSON at line 1",
                 "{\"id\":\"n2\",\"address\":\"h:1\"} 1|something follows the body's JSON object",
             })
-    void a_body_that_names_no_member(String body, String message) throws Exception {
+    void aBodyThatNamesNoMember(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/cluster/members", body));
     }
 
     @Test
-    void a_removal_that_names_no_member() throws Exception {
+    void aRemovalThatNamesNoMember() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -84,7 +84,7 @@ class ClusterRoutesTest {
     }
 
     @Test
-    void a_body_of_another_type() throws Exception {
+    void aBodyOfAnotherType() throws Exception {
         Expect.refused(
                 415,
                 "UNSUPPORTED_MEDIA_TYPE",
@@ -107,7 +107,7 @@ class ClusterRoutesTest {
         "POST,/cluster/states,'GET, HEAD'",
         "POST,/status,'GET, HEAD'",
     })
-    void a_method_that_the_path_does_not_have(String method, String path, String allowed)
+    void aMethodThatThePathDoesNotHave(String method, String path, String allowed)
             throws Exception {
         var answer = server.send(server.to(path).method(method, BodyPublishers.noBody()));
         Expect.refused(405, "METHOD_NOT_ALLOWED", method + " is not allowed here", answer);

@@ -41,7 +41,7 @@ class ConditionalRequestsTest {
                 "\"absent\":false",
                 "\"where\":{\"field\":\"/n\",\"op\":\"<\",\"value\":2}",
             })
-    void a_put_whose_condition_holds(String condition) throws Exception {
+    void aPutWhoseConditionHolds(String condition) throws Exception {
         Expect.ok("{\"revision\":3}", server.put("/kv/a", "{\"value\":0," + condition + "}"));
     }
 
@@ -54,7 +54,7 @@ class ConditionalRequestsTest {
                 "\"absent\":true",
                 "\"where\":{\"field\":\"/n\",\"op\":\">\",\"value\":2}",
             })
-    void a_put_whose_condition_does_not_hold_changes_nothing(String condition) throws Exception {
+    void aPutWhoseConditionDoesNotHoldChangesNothing(String condition) throws Exception {
         Expect.refused(
                 409,
                 "CONDITION_FAILED",
@@ -65,7 +65,7 @@ class ConditionalRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"expected\":1", "\"mod_revision\":1", "\"present\":true"})
-    void a_put_that_needs_a_key_which_is_absent(String condition) throws Exception {
+    void aPutThatNeedsAKeyWhichIsAbsent(String condition) throws Exception {
         Expect.refused(
                 404,
                 "NOT_FOUND",
@@ -83,13 +83,13 @@ class ConditionalRequestsTest {
         "present=true,200",
         "version=9,409",
     })
-    void a_delete_takes_its_condition_from_the_query(String query, int status) throws Exception {
+    void aDeleteTakesItsConditionFromTheQuery(String query, int status) throws Exception {
         assertEquals(status, server.delete("/kv/a?" + query).statusCode());
         assertEquals(status == 200 ? 404 : 200, server.get("/kv/a").statusCode());
     }
 
     @Test
-    void raw_bytes_take_theirs_from_the_query_too() throws Exception {
+    void rawBytesTakeTheirsFromTheQueryToo() throws Exception {
         String raw = "application/octet-stream";
         assertEquals(
                 409,
@@ -114,7 +114,7 @@ class ConditionalRequestsTest {
         "If-None-Match,*,412",
         "If-Match,'W/\"2\"',412",
     })
-    void headers_are_conditions_with_a_status_of_their_own(String name, String value, int status)
+    void headersAreConditionsWithAStatusOfTheirOwn(String name, String value, int status)
             throws Exception {
         HttpResponse<String> put =
                 server.send(
@@ -133,7 +133,7 @@ class ConditionalRequestsTest {
     }
 
     @Test
-    void if_none_match_creates_and_if_match_of_an_absent_key_fails() throws Exception {
+    void ifNoneMatchCreatesAndIfMatchOfAnAbsentKeyFails() throws Exception {
         var create =
                 server.to("/kv/b")
                         .header("If-None-Match", "*")
@@ -151,7 +151,7 @@ class ConditionalRequestsTest {
         "If-Match,'\"a\"',it must be * or the ETag of a GET",
         "If-None-Match,'\"2\"',it must be *",
     })
-    void a_header_that_is_no_condition(String name, String value, String message) throws Exception {
+    void aHeaderThatIsNoCondition(String name, String value, String message) throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -167,7 +167,7 @@ class ConditionalRequestsTest {
         "'\"1\"',412",
         "'W/\"2\"',412",
     })
-    void a_read_is_only_of_the_etag_that_it_names(String tags, int status) throws Exception {
+    void aReadIsOnlyOfTheEtagThatItNames(String tags, int status) throws Exception {
         assertEquals(
                 status,
                 server.send(server.to("/kv/a").header("If-Match", tags).GET()).statusCode());
@@ -181,8 +181,8 @@ class ConditionalRequestsTest {
         "none,If-Match,*,412",
         "none,If-None-Match,*,404",
     })
-    void a_touch_too_is_only_of_the_etag_that_it_names(
-            String key, String header, String tag, int status) throws Exception {
+    void aTouchTooIsOnlyOfTheEtagThatItNames(String key, String header, String tag, int status)
+            throws Exception {
         HttpResponse<String> touch =
                 server.send(
                         server.to("/kv/" + key + "/touch")
@@ -196,7 +196,7 @@ class ConditionalRequestsTest {
     }
 
     @Test
-    void a_header_beside_another_condition() throws Exception {
+    void aHeaderBesideAnotherCondition() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -206,7 +206,7 @@ class ConditionalRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1\", \"2\"", "W/\"2\"", "*"})
-    void a_get_with_the_etag_that_it_has_is_not_modified(String tags) throws Exception {
+    void aGetWithTheEtagThatItHasIsNotModified(String tags) throws Exception {
         HttpResponse<String> same =
                 server.send(server.to("/kv/a").header("If-None-Match", tags).GET());
         assertEquals(304, same.statusCode());
@@ -221,7 +221,7 @@ class ConditionalRequestsTest {
 
     /// A cache would take one for the other.
     @Test
-    void the_bytes_of_a_value_are_never_taken_for_its_json() throws Exception {
+    void theBytesOfAValueAreNeverTakenForItsJson() throws Exception {
         String raw = "application/octet-stream";
         HttpResponse<String> bytes = server.send(server.to("/kv/a").header("Accept", raw).GET());
         String etag = server.get("/kv/a").headers().firstValue("ETag").orElseThrow();
@@ -233,7 +233,7 @@ class ConditionalRequestsTest {
 
     /// A touch makes no revision, but takes the key out of its lease.
     @Test
-    void a_lease_that_is_gone_is_not_taken_for_unmodified() throws Exception {
+    void aLeaseThatIsGoneIsNotTakenForUnmodified() throws Exception {
         server.post("/leases", "{\"ttl\":60}");
         server.put("/kv/a", "{\"value\":1,\"lease\":3}");
         HttpResponse<String> leased = server.get("/kv/a");
@@ -262,7 +262,7 @@ class ConditionalRequestsTest {
 
     /// A revalidating cache would serve the original TTL forever.
     @Test
-    void an_answer_with_a_time_to_live_has_no_etag() throws Exception {
+    void anAnswerWithATimeToLiveHasNoEtag() throws Exception {
         HttpResponse<String> answer =
                 server.send(
                         server.to("/kv/a?with_ttl=true").header("If-None-Match", "\"2\"").GET());

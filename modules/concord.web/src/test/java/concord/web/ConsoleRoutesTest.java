@@ -50,7 +50,7 @@ class ConsoleRoutesTest {
     }
 
     @Test
-    void serves_files_with_a_strict_policy_and_revalidates_them() throws Exception {
+    void servesFilesWithAStrictPolicyAndRevalidatesThem() throws Exception {
         try (HttpEndpoint server = serve(true)) {
             assertEquals(
                     List.of("console/"), get(server, "/console").headers().allValues("Location"));
@@ -66,14 +66,14 @@ class ConsoleRoutesTest {
     }
 
     @Test
-    void a_disabled_console_names_its_setting() throws Exception {
+    void aDisabledConsoleNamesItsSetting() throws Exception {
         try (HttpEndpoint server = serve(false)) {
             Expect.refused(404, "NOT_FOUND", "console.enabled", get(server, "/console/"));
         }
     }
 
     @Test
-    void without_the_module_there_are_no_files_and_no_vitals() throws Exception {
+    void withoutTheModuleThereAreNoFilesAndNoVitals() throws Exception {
         assertEquals(List.of(), ConsoleRoutes.linked(Settings.defaults()));
         try (TestServer server = new TestServer()) {
             Expect.refused(404, "NOT_FOUND", "concord.console", server.get("/vitals"));

@@ -41,7 +41,7 @@ class CrowdedTest {
     }
 
     @Test
-    void says_how_it_is_to_a_probe() throws IOException {
+    void saysHowItIsToAProbe() throws IOException {
         for (String path : new String[] {"/health/live", "/health/ready"}) {
             try (Wire probe = server.wire()) {
                 Wire.Received answer = get(probe, path);
@@ -53,7 +53,7 @@ class CrowdedTest {
     }
 
     @Test
-    void deletes_what_somebody_wants_to_be_rid_of() throws IOException {
+    void deletesWhatSomebodyWantsToBeRidOf() throws IOException {
         try (Wire third = server.wire()) {
             third.send("DELETE /api/v1/kv/a HTTP/1.1\nHost: test\n\n");
             assertEquals(200, third.receive().status());
@@ -62,7 +62,7 @@ class CrowdedTest {
     }
 
     @Test
-    void refuses_everybody_else_until_there_is_room() throws IOException {
+    void refusesEverybodyElseUntilThereIsRoom() throws IOException {
         try (Wire third = server.wire()) {
             Wire.Received answer = get(third, "/status");
             Expect.refused(503, "CLUSTER_UNAVAILABLE", "http.connections-max", answer);
@@ -83,7 +83,7 @@ class CrowdedTest {
     }
 
     @Test
-    void tells_clients_of_http2_why_before_they_begin() throws IOException {
+    void tellsClientsOfHttp2WhyBeforeTheyBegin() throws IOException {
         try (Wire third = server.wire()) {
             third.send("PRI * HTTP/2.0\n\nSM\n\n").send(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0});
             third.awaitText("http.connections-max");

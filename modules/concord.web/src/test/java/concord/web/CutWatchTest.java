@@ -36,7 +36,7 @@ class CutWatchTest {
     private final Semaphore ahead = new Semaphore(AHEAD);
 
     @Test
-    void hears_each_change_once_in_order() throws Exception {
+    void hearsEachChangeOnceInOrder() throws Exception {
         Settings settings = Settings.builder().set(Settings.HISTORY_MAX_BYTES, 256L << 20).build();
         try (TestServer server = new TestServer(settings);
                 client) {

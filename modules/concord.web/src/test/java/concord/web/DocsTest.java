@@ -19,7 +19,7 @@ class DocsTest {
     private static final Pattern ASKED_FOR = Pattern.compile("(?:href|src)=\"([^\"]+)\"");
 
     @Test
-    void have_everything_that_the_page_asks_for() throws Exception {
+    void haveEverythingThatThePageAsksFor() throws Exception {
         try (TestServer server = new TestServer();
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<String> page = get(client, server, "/api/docs");
@@ -39,7 +39,7 @@ class DocsTest {
     }
 
     @Test
-    void may_ask_no_other_server() throws Exception {
+    void mayAskNoOtherServer() throws Exception {
         try (TestServer server = new TestServer();
                 HttpClient client = HttpClient.newHttpClient()) {
             String policy =

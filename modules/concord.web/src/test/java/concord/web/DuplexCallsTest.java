@@ -73,7 +73,7 @@ class DuplexCallsTest {
     }
 
     @Test
-    void by_its_handler() throws IOException {
+    void byItsHandler() throws IOException {
         assertEndedByHandler();
     }
 
@@ -87,13 +87,13 @@ class DuplexCallsTest {
     }
 
     @Test
-    void by_a_handler_whose_short_waits_follow_a_long_one() throws IOException {
+    void byAHandlerWhoseShortWaitsFollowALongOne() throws IOException {
         shortWaits = 5;
         assertEndedByHandler();
     }
 
     @Test
-    void by_a_malformed_request() throws IOException {
+    void byAMalformedRequest() throws IOException {
         try (FrameClient client = connect()) {
             exchange(client, 1, 0);
             client.data(1, FrameClient.framed(new byte[] {-1}));
@@ -103,7 +103,7 @@ class DuplexCallsTest {
     }
 
     @Test
-    void by_a_reset_before_or_after_the_last_request() throws IOException {
+    void byAResetBeforeOrAfterTheLastRequest() throws IOException {
         byte[] cancel = {0, 0, 0, 8};
         try (FrameClient client = connect()) {
             exchange(client, 1, 0);
@@ -115,7 +115,7 @@ class DuplexCallsTest {
     }
 
     @Test
-    void but_not_by_a_clients_goaway() throws IOException {
+    void butNotByAClientsGoaway() throws IOException {
         endsWithTheRequests = true;
         try (FrameClient client = connect()) {
             exchange(client, 1, 0);
@@ -126,7 +126,7 @@ class DuplexCallsTest {
     }
 
     @Test
-    void by_a_lost_connection() throws IOException {
+    void byALostConnection() throws IOException {
         try (FrameClient client = connect()) {
             exchange(client, 1, 0);
             exchange(client, 3, FrameClient.END_STREAM);

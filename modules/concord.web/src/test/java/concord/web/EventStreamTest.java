@@ -65,12 +65,12 @@ class EventStreamTest {
     }
 
     @Test
-    void tells_how_far_a_watch_without_events_is() throws Exception {
+    void tellsHowFarAWatchWithoutEventsIs() throws Exception {
         assertEquals("retry: 1000\nid: 7\n\n:\nid: 7\n\n:\nid: 90\n\n", written("7", 7L, 90L));
     }
 
     @Test
-    void resumes_within_a_revision_that_is_not_passed() throws Exception {
+    void resumesWithinARevisionThatIsNotPassed() throws Exception {
         assertEquals("retry: 1000\nid: 7.2\n\n:\nid: 7.2\n\n:\nid: 8\n\n", written("7.2", 6L, 8L));
     }
 }

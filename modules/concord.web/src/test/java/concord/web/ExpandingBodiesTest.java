@@ -35,7 +35,7 @@ class ExpandingBodiesTest {
     }
 
     @Test
-    void the_items_of_all_lists_count_together() throws Exception {
+    void theItemsOfAllListsCountTogether() throws Exception {
         String why = "more than 300000 items";
         String half = array("{'txn':{}}", 150_000);
 
@@ -47,7 +47,7 @@ class ExpandingBodiesTest {
     }
 
     @Test
-    void an_object_has_few_fields_unless_it_is_a_value() throws Exception {
+    void anObjectHasFewFieldsUnlessItIsAValue() throws Exception {
         String why = "has more than 100 fields";
         String wide =
                 IntStream.range(0, 101)
@@ -61,7 +61,7 @@ class ExpandingBodiesTest {
     }
 
     @Test
-    void predicates_are_measured_before_they_are_parsed() throws Exception {
+    void predicatesAreMeasuredBeforeTheyAreParsed() throws Exception {
         String why = "predicates and search texts of the request are too long";
         String operand = array("{}", 400_000);
         String where = "{'field':'/a','op':'=','value':'" + "x".repeat(400_000) + "'}";
@@ -80,7 +80,7 @@ class ExpandingBodiesTest {
     }
 
     @Test
-    void the_items_of_a_value_do_not_count() throws Exception {
+    void theItemsOfAValueDoNotCount() throws Exception {
         assertEquals(
                 200, server.put("/kv/a", "{\"value\":" + array("1", 300_001) + "}").statusCode());
     }

@@ -51,7 +51,7 @@ class FailuresTest {
     private static HttpClient client;
 
     @BeforeAll
-    static void serve_failures() {
+    static void serveFailures() {
         List<Route> routes =
                 FAILURES.entrySet().stream()
                         .map(failure ->
@@ -87,8 +87,7 @@ class FailuresTest {
         "Bug,500,INTERNAL,internal error; for details, search the server log for the X-Request-Id"
                 + " of this response",
     })
-    void have_a_status_each(String failure, int status, String code, String message)
-            throws Exception {
+    void haveAStatusEach(String failure, int status, String code, String message) throws Exception {
         Expect.refused(status, code, message, get(failure));
     }
 
@@ -101,13 +100,13 @@ class FailuresTest {
         "Timeout,false",
         "Bug,false",
     })
-    void say_when_to_try_again_where_that_helps(String failure, boolean retry) throws Exception {
+    void sayWhenToTryAgainWhereThatHelps(String failure, boolean retry) throws Exception {
         assertEquals(
                 retry ? List.of("1") : List.of(), get(failure).headers().allValues("Retry-After"));
     }
 
     @Test
-    void do_not_close_the_connection() throws Exception {
+    void doNotCloseTheConnection() throws Exception {
         try (Wire wire = new Wire(endpoint.address())) {
             for (int i = 0; i < 2; i++) {
                 wire.send("GET /api/v1/Bug HTTP/1.1\nHost: test\n\n");
@@ -118,7 +117,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Bug", "Damaged"})
-    void of_the_program_go_to_the_log_and_not_to_the_client(String failure) throws Exception {
+    void ofTheProgramGoToTheLogAndNotToTheClient(String failure) throws Exception {
         BlockingQueue<LogRecord> records = new LinkedBlockingQueue<>();
         Handler recorder = recorder(records);
         LOG.addHandler(recorder);

@@ -19,7 +19,7 @@ class FolderTest {
 
     @ParameterizedTest
     @CsvSource({"'', 1", "'', 7", "'', 1000", "a/, 3", "é, 100"})
-    void pages_hold_each_child_once(String prefix, int limit) {
+    void pagesHoldEachChildOnce(String prefix, int limit) {
         try (Concord concord = Concord.inMemory()) {
             var random = new Random(1);
             var expected = new TreeSet<String>();
@@ -48,7 +48,7 @@ class FolderTest {
     }
 
     @Test
-    void the_route_lists_folders_and_keys() throws Exception {
+    void theRouteListsFoldersAndKeys() throws Exception {
         try (TestServer server = new TestServer()) {
             List.of("a/1", "a/2", "b:1")
                     .forEach(it -> server.concord().store().put(it, Value.of(1)));

@@ -112,7 +112,7 @@ class GrpcFuzzTest {
 
     /// Sends random and malformed messages to every method.
     @Test
-    void messages_of_all_kinds() throws IOException {
+    void messagesOfAllKinds() throws IOException {
         int made = 0;
         while (made < CALLS) {
             try (FrameClient client = new FrameClient(server.endpoint().address())) {
@@ -142,7 +142,7 @@ class GrpcFuzzTest {
 
     /// Connections on which something is wrong with a frame.
     @Test
-    void frames_of_all_kinds() throws IOException {
+    void framesOfAllKinds() throws IOException {
         for (int i = 0; i < CONNECTIONS; i++) {
             String about = "seed " + seed + ", connection " + i;
             try (FrameClient client = new FrameClient(server.endpoint().address())) {
@@ -200,7 +200,7 @@ class GrpcFuzzTest {
 
     /// Streams that are begun and reset at once (CVE-2023-44487) leave nothing.
     @Test
-    void streams_that_are_reset_at_once() throws IOException {
+    void streamsThatAreResetAtOnce() throws IOException {
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             for (int stream = 1; stream < 20_000; stream += 2) {
                 client.call(stream, "/concord.v1.Watch/Watch");
@@ -216,7 +216,7 @@ class GrpcFuzzTest {
 
     /// Headers without an end are not kept.
     @Test
-    void headers_without_an_end() throws IOException {
+    void headersWithoutAnEnd() throws IOException {
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             client.patience(20_000);
             client.send(FrameClient.HEADERS, 0, 1, (byte) 0x83, (byte) 0x86);

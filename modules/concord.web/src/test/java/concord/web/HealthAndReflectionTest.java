@@ -44,7 +44,7 @@ class HealthAndReflectionTest {
     }
 
     @Test
-    void health_is_that_of_the_member() throws Exception {
+    void healthIsThatOfTheMember() throws Exception {
         var health = HealthGrpc.newBlockingStub(server.client());
         assertEquals(ServingStatus.SERVING, health.check(health("")).getStatus());
         assertEquals(ServingStatus.SERVING, health.check(health("concord.v1.Kv")).getStatus());
@@ -95,7 +95,7 @@ class HealthAndReflectionTest {
     }
 
     @Test
-    void reflection_has_its_first_name_too() throws Exception {
+    void reflectionHasItsFirstNameToo() throws Exception {
         var method =
                 ServerReflectionGrpc.getServerReflectionInfoMethod().toBuilder()
                         .setFullMethodName(
@@ -111,7 +111,7 @@ class HealthAndReflectionTest {
     }
 
     @Test
-    void reflection_tells_all_that_can_be_called() throws Exception {
+    void reflectionTellsAllThatCanBeCalled() throws Exception {
         Received<ServerReflectionRequest, ServerReflectionResponse> received = Received.all();
         var requests = ServerReflectionGrpc.newStub(server.client()).serverReflectionInfo(received);
         requests.onNext(ServerReflectionRequest.newBuilder().setListServices("").build());

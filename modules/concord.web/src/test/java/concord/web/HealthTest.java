@@ -33,7 +33,7 @@ class HealthTest {
     }
 
     @Test
-    void health_names_the_service_and_the_time() throws Exception {
+    void healthNamesTheServiceAndTheTime() throws Exception {
         Instant before = Instant.now().minusMillis(1);
 
         HttpResponse<String> answer = server.get("/health");
@@ -47,13 +47,13 @@ class HealthTest {
     }
 
     @Test
-    void a_member_that_serves_is_live_and_ready() throws Exception {
+    void aMemberThatServesIsLiveAndReady() throws Exception {
         Expect.ok("{\"status\":\"live\"}", server.get("/health/live"));
         Expect.ok("{\"status\":\"ready\"}", server.get("/health/ready"));
     }
 
     @Test
-    void a_member_that_does_not_serve_is_live_but_not_ready() throws Exception {
+    void aMemberThatDoesNotServeIsLiveButNotReady() throws Exception {
         server.concord().close();
 
         Expect.ok("{\"status\":\"live\"}", server.get("/health/live"));
@@ -63,7 +63,7 @@ class HealthTest {
     }
 
     @Test
-    void head_does_as_well() throws Exception {
+    void headDoesAsWell() throws Exception {
         assertEquals(200, server.send(server.to("/health/ready").HEAD()).statusCode());
         server.concord().close();
         assertEquals(503, server.send(server.to("/health/ready").HEAD()).statusCode());

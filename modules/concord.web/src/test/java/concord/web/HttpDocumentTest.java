@@ -20,7 +20,7 @@ class HttpDocumentTest {
     @TempDir private Path directory;
 
     @Test
-    void shows_what_the_server_does() throws Exception {
+    void showsWhatTheServerDoes() throws Exception {
         List<ShellExample> examples = ShellExample.of(DOCUMENT);
         assertTrue(examples.size() > 10, () -> "only " + examples);
         try (TestServer server = TestServer.withoutTime(Settings.defaults())) {

@@ -40,7 +40,7 @@ class HttpEndpointTest {
             """;
 
     @Test
-    void brings_its_settings_to_a_launcher() {
+    void bringsItsSettingsToALauncher() {
         List<String> names = Settings.known().stream().map(Setting::name).toList();
         assertTrue(names.containsAll(List.of("http.host", "http.port")), names.toString());
 
@@ -51,7 +51,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void tells_the_port_that_it_took() throws Exception {
+    void tellsThePortThatItTook() throws Exception {
         try (TestServer server = new TestServer()) {
             assertTrue(
                     server.address().matches("http://127\\.0\\.0\\.1:[1-9][0-9]*"),
@@ -61,7 +61,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void refuses_a_port_in_use_and_says_what_to_do() throws IOException {
+    void refusesAPortInUseAndSaysWhatToDo() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String message = refusal("127.0.0.1", other.getLocalPort());
 
@@ -79,13 +79,13 @@ class HttpEndpointTest {
         "192.0.2.1,cannot listen on 192.0.2.1:0",
         "no-such-host.invalid,http.host is 'no-such-host.invalid'",
     })
-    void refuses_a_host_that_is_not_this_machine(String host, String message) {
+    void refusesAHostThatIsNotThisMachine(String host, String message) {
         assertTrue(refusal(host, 0).contains(message), refusal(host, 0));
         assertTrue(refusal(host, 0).contains("http.host"), refusal(host, 0));
     }
 
     @Test
-    void frees_the_port_when_it_is_closed() throws Exception {
+    void freesThePortWhenItIsClosed() throws Exception {
         String address;
         try (TestServer server = new TestServer()) {
             address = server.address();
@@ -99,7 +99,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void finishes_a_request_under_way_before_it_ends() throws Exception {
+    void finishesARequestUnderWayBeforeItEnds() throws Exception {
         try (TestServer server = new TestServer();
                 Wire wire = server.wire()) {
             sendUpToItsBody(wire);
@@ -117,7 +117,7 @@ class HttpEndpointTest {
 
     @Test
     @Tag("system")
-    void its_last_answers_by_http2_say_nothing_of_the_connection() throws Exception {
+    void itsLastAnswersByHttp2SayNothingOfTheConnection() throws Exception {
         var begun = new CountDownLatch(1);
         var go = new CountDownLatch(1);
         Route slow =
@@ -163,7 +163,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void does_not_wait_for_clients_that_have_nothing_under_way() throws Exception {
+    void doesNotWaitForClientsThatHaveNothingUnderWay() throws Exception {
         // A busy machine may hold up one close for as long as a wait takes, and not each of them.
         Duration shortest = timeToCloseWithIdleClients();
         for (int i = 0; i < 9 && shortest.toMillis() >= 1000; i++) {
@@ -187,7 +187,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void gives_up_on_a_request_that_does_not_end() throws Exception {
+    void givesUpOnARequestThatDoesNotEnd() throws Exception {
         TestServer server = new TestServer();
         try (Wire wire = server.wire()) {
             sendUpToItsBody(wire);
@@ -197,7 +197,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void may_be_closed_twice() {
+    void mayBeClosedTwice() {
         try (Concord concord = Concord.inMemory()) {
             Endpoint endpoint = start(concord, "127.0.0.1", 0);
             endpoint.close();

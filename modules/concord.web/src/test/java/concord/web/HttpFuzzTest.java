@@ -111,7 +111,7 @@ class HttpFuzzTest {
     }
 
     @Test
-    void nothing_makes_the_server_fail_or_hang() throws Exception {
+    void nothingMakesTheServerFailOrHang() throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         IO.println("Random requests begin with -Dseed=" + seed);
         var random = new SplittableRandom(seed);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class IdentityRoutesTest {
 
     @Test
-    void without_auth_everything_is_allowed() throws Exception {
+    void withoutAuthEverythingIsAllowed() throws Exception {
         try (TestServer server = new TestServer()) {
             Expect.ok(
                     "{\"token\":null,\"grants\":[{\"permissions\":[\"admin\"],\"prefix\":\"\"}]}",
@@ -24,7 +24,7 @@ class IdentityRoutesTest {
     }
 
     @Test
-    void a_limited_token_sees_only_its_own_grants_and_folders() throws Exception {
+    void aLimitedTokenSeesOnlyItsOwnGrantsAndFolders() throws Exception {
         try (TestServer server =
                 new TestServer(Settings.builder().set(Settings.AUTH_ENABLED, true).build())) {
             var access = server.concord().access();

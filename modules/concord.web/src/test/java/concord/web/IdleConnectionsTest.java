@@ -25,7 +25,7 @@ class IdleConnectionsTest {
     private final CountDownLatch done = new CountDownLatch(1);
 
     @Test
-    void are_closed_but_not_before_a_request_under_way_is_answered() throws Exception {
+    void areClosedButNotBeforeARequestUnderWayIsAnswered() throws Exception {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         List<Route> routes =
                 List.of(Route.get("/long", this::answerWhenDone), Route.get("/", _ -> answer()));
@@ -51,13 +51,13 @@ class IdleConnectionsTest {
     }
 
     @Test
-    void are_closed_when_the_headers_of_a_request_do_not_end() throws Exception {
+    void areClosedWhenTheHeadersOfARequestDoNotEnd() throws Exception {
         var patience = new HttpEndpoint.Patience(NEVER, SHORT, NEVER, OFTEN);
         assertCut(patience, "GET /api/v1/ HTTP/1.1\nHost: test\n", "X-More: 1\n");
     }
 
     @Test
-    void are_closed_when_the_body_of_a_request_does_not_end() throws Exception {
+    void areClosedWhenTheBodyOfARequestDoesNotEnd() throws Exception {
         var patience = new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN);
         assertCut(
                 patience,
@@ -66,13 +66,13 @@ class IdleConnectionsTest {
     }
 
     @Test
-    void are_closed_when_a_body_that_no_route_reads_does_not_end() throws Exception {
+    void areClosedWhenABodyThatNoRouteReadsDoesNotEnd() throws Exception {
         var patience = new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN);
         assertCut(patience, "GET /api/v1/ HTTP/1.1\nHost: test\nContent-Length: 1000000\n\n", "x");
     }
 
     @Test
-    void are_closed_when_a_body_that_no_route_reads_does_not_come() throws Exception {
+    void areClosedWhenABodyThatNoRouteReadsDoesNotCome() throws Exception {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         HttpEndpoint endpoint =
                 HttpEndpoint.start(

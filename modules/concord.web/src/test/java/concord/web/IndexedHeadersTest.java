@@ -98,7 +98,7 @@ class IndexedHeadersTest {
 
     /// Uses recurring names and values of all sizes.
     @Test
-    void are_what_they_were_however_much_is_remembered() throws IOException {
+    void areWhatTheyWereHoweverMuchIsRemembered() throws IOException {
         long seed = Long.getLong("seed", System.nanoTime());
         IO.println("Random headers begin with -Dseed=" + seed);
         var random = new SplittableRandom(seed);
@@ -120,7 +120,7 @@ class IndexedHeadersTest {
     }
 
     @Test
-    void one_that_is_larger_than_the_table_leaves_it_empty() throws IOException {
+    void oneThatIsLargerThanTheTableLeavesItEmpty() throws IOException {
         List<String> small = List.of("1", "2", "3", "4");
         List<String> large = List.of("1", "2".repeat(TABLE_BYTES), "3", "4");
         for (List<String> values : List.of(small, large, small, large, large, small)) {
@@ -129,7 +129,7 @@ class IndexedHeadersTest {
     }
 
     @Test
-    void too_many_are_refused_and_remembered() throws IOException {
+    void tooManyAreRefusedAndRemembered() throws IOException {
         List<String> small = List.of("1", "2", "3", "4");
         List<String> large = List.of("1", "2".repeat(20_000), "3", "4");
         assertEquals(expected(small), seen(Integer.MAX_VALUE, small));
@@ -140,7 +140,7 @@ class IndexedHeadersTest {
 
     /// nginx behaves like this towards HTTP/2 upstreams.
     @Test
-    void a_client_that_remembers_nothing_understands_each_answer() throws IOException {
+    void aClientThatRemembersNothingUnderstandsEachAnswer() throws IOException {
         byte[] noTable = {0, 1, 0, 0, 0, 0};
         client.send(FrameClient.SETTINGS, 0, 0, noTable);
         for (int i = 0; i < 3; i++) {

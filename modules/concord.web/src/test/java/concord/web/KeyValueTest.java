@@ -40,13 +40,13 @@ class KeyValueTest {
     }
 
     @Test
-    void put_answers_with_the_revision_that_it_made() throws Exception {
+    void putAnswersWithTheRevisionThatItMade() throws Exception {
         Expect.ok("{\"revision\":1}", server.put("/kv/a", "{\"value\":\"first\"}"));
         Expect.ok("{\"revision\":2}", server.put("/kv/b", "{\"value\":\"second\"}"));
     }
 
     @Test
-    void get_answers_with_the_value_and_its_record_data() throws Exception {
+    void getAnswersWithTheValueAndItsRecordData() throws Exception {
         server.put("/kv/other", "{\"value\":0}");
         server.put("/kv/a", "{\"value\":\"old\"}");
         server.put("/kv/a", "{\"value\":\"new\"}");
@@ -57,7 +57,7 @@ class KeyValueTest {
     }
 
     @Test
-    void get_names_the_revision_as_the_etag() throws Exception {
+    void getNamesTheRevisionAsTheEtag() throws Exception {
         server.put("/kv/a", "{\"value\":1}");
         server.put("/kv/a", "{\"value\":2}");
 
@@ -65,20 +65,20 @@ class KeyValueTest {
     }
 
     @Test
-    void get_of_an_absent_key_is_not_found() throws Exception {
+    void getOfAnAbsentKeyIsNotFound() throws Exception {
         Expect.refused(404, "NOT_FOUND", "there is no key 'a'", server.get("/kv/a"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"eventual", "leader", "strong"})
-    void get_takes_every_level_of_consistency(String level) throws Exception {
+    void getTakesEveryLevelOfConsistency(String level) throws Exception {
         server.put("/kv/a", "{\"value\":1}");
 
         assertEquals(200, server.get("/kv/a?consistency=" + level).statusCode());
     }
 
     @Test
-    void delete_says_whether_the_key_was_there_and_may_be_repeated() throws Exception {
+    void deleteSaysWhetherTheKeyWasThereAndMayBeRepeated() throws Exception {
         server.put("/kv/a", "{\"value\":1}");
 
         Expect.ok("{\"deleted\":true,\"revision\":2}", server.delete("/kv/a"));
@@ -87,7 +87,7 @@ class KeyValueTest {
     }
 
     @Test
-    void put_returns_what_it_replaced_when_asked() throws Exception {
+    void putReturnsWhatItReplacedWhenAsked() throws Exception {
         Expect.ok(
                 "{\"revision\":1,\"previous\":null}",
                 server.put("/kv/a?return_previous=true", "{\"value\":[1]}"));
@@ -99,7 +99,7 @@ class KeyValueTest {
     }
 
     @Test
-    void delete_returns_what_it_removed_when_asked() throws Exception {
+    void deleteReturnsWhatItRemovedWhenAsked() throws Exception {
         server.put("/kv/a", "{\"value\":null}");
 
         Expect.ok(
@@ -137,7 +137,7 @@ class KeyValueTest {
                 "{\"b\":1,\"a\":{\"value\":[1.0,2e2]}}",
                 "{\"\":\"\"}",
             })
-    void json_values_come_back_to_the_letter(String json) throws Exception {
+    void jsonValuesComeBackToTheLetter(String json) throws Exception {
         for (String body : List.of("{\"value\":%s}", " { \"value\" :\n %s } ")) {
             server.put("/kv/a", body.formatted(json));
 
@@ -149,7 +149,7 @@ class KeyValueTest {
     }
 
     @Test
-    void json_loses_its_white_space_and_needless_escapes_only() throws Exception {
+    void jsonLosesItsWhiteSpaceAndNeedlessEscapesOnly() throws Exception {
         server.put("/kv/a", "{\"value\": { \"x y\" : [ 1.0 ,\t2 ],\n\"\\u00e9\\/\": \" \" } }");
 
         Expect.ok(
@@ -159,7 +159,7 @@ class KeyValueTest {
     }
 
     @Test
-    void json_of_many_bytes_comes_back_whole() throws Exception {
+    void jsonOfManyBytesComesBackWhole() throws Exception {
         String json = "[" + "\"0123456789é\",".repeat(200_000) + "0]";
         server.put("/kv/a", "{\"value\":" + json + "}");
 
@@ -169,7 +169,7 @@ class KeyValueTest {
     }
 
     @Test
-    void a_content_type_may_name_utf_8() throws Exception {
+    void aContentTypeMayNameUtf8() throws Exception {
         for (String type :
                 List.of("application/json; charset=utf-8", "Application/JSON;charset=\"UTF-8\"")) {
             assertEquals(
@@ -180,7 +180,7 @@ class KeyValueTest {
     }
 
     @Test
-    void raw_bytes_come_back_as_they_are() throws Exception {
+    void rawBytesComeBackAsTheyAre() throws Exception {
         byte[] bytes = new byte[100_000];
         IntStream.range(0, bytes.length).forEach(i -> bytes[i] = (byte) i);
         Expect.ok("{\"revision\":1}", server.put("/kv/a", RAW, BodyPublishers.ofByteArray(bytes)));
@@ -193,7 +193,7 @@ class KeyValueTest {
     }
 
     @Test
-    void no_bytes_at_all_are_a_raw_value() throws Exception {
+    void noBytesAtAllAreARawValue() throws Exception {
         server.put("/kv/a", RAW, BodyPublishers.noBody());
 
         assertEquals("", server.send(server.to("/kv/a").header("Accept", RAW)).body());
@@ -204,7 +204,7 @@ class KeyValueTest {
     }
 
     @Test
-    void raw_bytes_are_base64_in_json_and_say_so() throws Exception {
+    void rawBytesAreBase64InJsonAndSaySo() throws Exception {
         server.put("/kv/a", RAW, BodyPublishers.ofByteArray(new byte[] {0, -1, 62}));
         server.put("/kv/b", "{\"value\":\"AP8+\"}");
 
@@ -219,7 +219,7 @@ class KeyValueTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 9_000, 196_607, 196_608, 196_609, 1_000_000})
-    void raw_bytes_of_any_length_are_base64_in_json(int length) throws Exception {
+    void rawBytesOfAnyLengthAreBase64InJson(int length) throws Exception {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
         server.put("/kv/a", RAW, BodyPublishers.ofByteArray(bytes));
@@ -233,7 +233,7 @@ class KeyValueTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_100, 500_000})
-    void a_value_is_compressed_for_who_takes_that(int length) throws Exception {
+    void aValueIsCompressedForWhoTakesThat(int length) throws Exception {
         server.put("/kv/a", "{\"value\":\"" + "a".repeat(length) + "\"}");
 
         var answer = server.sendForBytes(server.to("/kv/a").header("Accept-Encoding", "gzip"));
@@ -246,7 +246,7 @@ class KeyValueTest {
     }
 
     @Test
-    void a_json_value_is_its_text_when_bytes_are_wanted() throws Exception {
+    void aJsonValueIsItsTextWhenBytesAreWanted() throws Exception {
         server.put("/kv/a", "{\"value\": {\"x\" : 1.0} }");
 
         assertEquals("{\"x\":1.0}", server.send(server.to("/kv/a").header("Accept", RAW)).body());
@@ -262,7 +262,7 @@ class KeyValueTest {
                 "application/octet-stream;q=0.5, application/json",
                 "application/octet-stream;q=0",
             })
-    void json_is_the_answer_unless_bytes_are_preferred(String accept) throws Exception {
+    void jsonIsTheAnswerUnlessBytesArePreferred(String accept) throws Exception {
         server.put("/kv/a", "{\"value\":1}");
 
         HttpResponse<String> answer = server.send(server.to("/kv/a").header("Accept", accept));
@@ -271,7 +271,7 @@ class KeyValueTest {
     }
 
     @Test
-    void head_is_get_without_the_body() throws Exception {
+    void headIsGetWithoutTheBody() throws Exception {
         server.put("/kv/a", "{\"value\":1}");
 
         HttpResponse<String> answer = server.send(server.to("/kv/a").HEAD());
@@ -286,7 +286,7 @@ class KeyValueTest {
     }
 
     @Test
-    void head_has_the_length_that_get_has() throws Exception {
+    void headHasTheLengthThatGetHas() throws Exception {
         server.put("/kv/a", "{\"value\":\"" + "a".repeat(10_000) + "\"}");
 
         var request = server.to("/kv/a").header("Accept-Encoding", "gzip");
@@ -299,7 +299,7 @@ class KeyValueTest {
     }
 
     @Test
-    void what_comes_over_http_is_what_the_embedded_store_has() throws Exception {
+    void whatComesOverHttpIsWhatTheEmbeddedStoreHas() throws Exception {
         server.put("/kv/a", "{\"value\":{\"n\":1}}");
         assertEquals(
                 Value.json("{\"n\":1}"), server.concord().store().get("a").orElseThrow().value());
@@ -309,7 +309,7 @@ class KeyValueTest {
     }
 
     @Test
-    void many_clients_at_once_read_what_they_wrote() throws Exception {
+    void manyClientsAtOnceReadWhatTheyWrote() throws Exception {
         int clients = 16;
         long writes = 50;
         List<Callable<Void>> work =

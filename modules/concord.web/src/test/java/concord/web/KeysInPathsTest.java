@@ -77,7 +77,7 @@ class KeysInPathsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("paths")
-    void name_a_key(String path, String key) throws IOException {
+    void nameAKey(String path, String key) throws IOException {
         server.concord().store().put(key, Value.of("before"));
         try (Wire wire = server.wire()) {
             assertEquals(200, put(wire, path).status());
@@ -106,7 +106,7 @@ class KeysInPathsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("malformed")
-    void are_refused_when_they_are_not_well_formed(String path, String message) throws IOException {
+    void areRefusedWhenTheyAreNotWellFormed(String path, String message) throws IOException {
         try (Wire wire = server.wire()) {
             Expect.refused(400, "INVALID_KEY", message, put(wire, path));
             Expect.refused(400, "INVALID_KEY", message, request(wire, "GET", path));
@@ -128,7 +128,7 @@ class KeysInPathsTest {
 
     @ParameterizedTest
     @MethodSource("lengths")
-    void have_at_most_1024_bytes_not_characters(String path, boolean fits) throws IOException {
+    void haveAtMost1024BytesNotCharacters(String path, boolean fits) throws IOException {
         try (Wire wire = server.wire()) {
             Wire.Received answer = put(wire, path);
             if (fits) {
@@ -140,7 +140,7 @@ class KeysInPathsTest {
     }
 
     @Test
-    void that_differ_only_in_slashes_are_different_keys() throws IOException {
+    void thatDifferOnlyInSlashesAreDifferentKeys() throws IOException {
         try (Wire wire = server.wire()) {
             put(wire, "x/y");
             Expect.refused(404, "NOT_FOUND", "no key 'x//y'", request(wire, "GET", "x//y"));
@@ -151,7 +151,7 @@ class KeysInPathsTest {
     }
 
     @Test
-    void do_not_end_at_a_raw_hash_sign_unnoticed() throws IOException {
+    void doNotEndAtARawHashSignUnnoticed() throws IOException {
         try (Wire wire = server.wire()) {
             Expect.refused(400, "INVALID_REQUEST", "encode it as %23", put(wire, "a#b"));
         }

@@ -71,7 +71,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_value_is_put_and_got_with_its_record() {
+    void aValueIsPutAndGotWithItsRecord() {
         assertEquals(1, kv.put(put("k", "{\"a\": 1.0}")).getRevision());
         assertEquals(2, kv.put(put("k", "null")).getRevision());
         var entry = kv.get(get("k")).getEntry();
@@ -85,7 +85,7 @@ class KvCallsTest {
     }
 
     @Test
-    void keys_and_values_may_be_any_bytes() {
+    void keysAndValuesMayBeAnyBytes() {
         ByteString raw = ByteString.copyFrom(new byte[] {0, -1, 13, 10, 0});
         Value value = Value.newBuilder().setRaw(raw).build();
         kv.put(PutRequest.newBuilder().setKey(raw).setValue(value).build());
@@ -96,14 +96,14 @@ class KvCallsTest {
 
     @ParameterizedTest
     @EnumSource(value = Consistency.class, names = "UNRECOGNIZED", mode = EnumSource.Mode.EXCLUDE)
-    void every_level_of_consistency_reads(Consistency level) {
+    void everyLevelOfConsistencyReads(Consistency level) {
         kv.put(put("k", "1"));
         var request = get("k").toBuilder().setConsistency(level).build();
         assertEquals("1", kv.get(request).getEntry().getValue().getJson());
     }
 
     @Test
-    void an_absent_key_is_not_found() {
+    void anAbsentKeyIsNotFound() {
         refused(
                 Status.Code.NOT_FOUND,
                 "NOT_FOUND",
@@ -118,7 +118,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_condition_that_does_not_hold_fails_with_the_revision() {
+    void aConditionThatDoesNotHoldFailsWithTheRevision() {
         kv.put(put("k", "{\"n\":1}"));
         Condition absent = Condition.newBuilder().setPresent(false).build();
         Metadata trailers =
@@ -161,7 +161,7 @@ class KvCallsTest {
     }
 
     @Test
-    void lifetimes_are_set_and_touched() {
+    void lifetimesAreSetAndTouched() {
         kv.put(put("k", "1").toBuilder().setTtlMillis(60_000).build());
         long first = kv.get(get("k")).getEntry().getExpiresAtMillis();
         assertTrue(first > 0);
@@ -180,7 +180,7 @@ class KvCallsTest {
     }
 
     @Test
-    void batches_have_a_result_for_each_item() {
+    void batchesHaveAResultForEachItem() {
         var puts =
                 BatchPutRequest.newBuilder()
                         .addPuts(put("a", "1"))
@@ -221,7 +221,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_transaction_takes_one_branch_and_executes_once() {
+    void aTransactionTakesOneBranchAndExecutesOnce() {
         var txn =
                 TxnRequest.newBuilder()
                         .addCompares(
@@ -253,7 +253,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_transaction_refuses_what_it_cannot_mean() {
+    void aTransactionRefusesWhatItCannotMean() {
         refused(
                 Status.Code.INVALID_ARGUMENT,
                 "INVALID_REQUEST",
@@ -279,7 +279,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_range_comes_in_parts_of_one_revision() {
+    void aRangeComesInPartsOfOneRevision() {
         String large = "\"" + "x".repeat(1000) + "\"";
         for (int i = 0; i < 5; i++) {
             int from = i * 500;
@@ -306,7 +306,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_range_has_bounds_order_limit_and_a_cursor() {
+    void aRangeHasBoundsOrderLimitAndACursor() {
         for (String key : List.of("a", "b", "c", "d")) {
             kv.put(put(key, "1"));
         }
@@ -340,7 +340,7 @@ class KvCallsTest {
     }
 
     @Test
-    void what_is_compacted_is_out_of_range_with_the_oldest_revision() {
+    void whatIsCompactedIsOutOfRangeWithTheOldestRevision() {
         kv.put(put("k", "1"));
         kv.put(put("k", "2"));
         kv.put(put("k", "3"));
@@ -357,7 +357,7 @@ class KvCallsTest {
     }
 
     @Test
-    void what_breaks_the_rules_is_an_invalid_argument() {
+    void whatBreaksTheRulesIsAnInvalidArgument() {
         refused(Status.Code.INVALID_ARGUMENT, "INVALID_KEY", "", () -> kv.get(get("")));
         refused(
                 Status.Code.INVALID_ARGUMENT,
@@ -389,7 +389,7 @@ class KvCallsTest {
     }
 
     @Test
-    void requests_may_be_in_gzip() {
+    void requestsMayBeInGzip() {
         String text = '"' + "a".repeat(100_000) + '"';
         kv.withCompression("gzip").put(put("compressed", text));
         assertEquals(text, kv.get(get("compressed")).getEntry().getValue().getJson());
@@ -402,7 +402,7 @@ class KvCallsTest {
     }
 
     @Test
-    void a_value_may_be_as_large_as_the_limit_and_no_larger() {
+    void aValueMayBeAsLargeAsTheLimitAndNoLarger() {
         int limit = 16 << 20;
         var large = KvGrpc.newBlockingStub(server.client()).withMaxInboundMessageSize(limit + 1000);
         byte[] bytes = new byte[limit];

@@ -79,7 +79,7 @@ class LargeCallsTest {
     }
 
     @Test
-    void wait_for_room_and_take_it_from_clients_that_have_stopped_reading() throws Exception {
+    void waitForRoomAndTakeItFromClientsThatHaveStoppedReading() throws Exception {
         try (FrameClient _ = stalled(1 << 30);
                 FrameClient _ = stalled(1 << 10)) {
             assertManyAreServed();

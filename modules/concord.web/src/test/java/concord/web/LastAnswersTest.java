@@ -64,7 +64,7 @@ class LastAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"identity", "gzip"})
-    void a_backup_ends(String coding) throws IOException {
+    void aBackupEnds(String coding) throws IOException {
         assertTrue(answer("POST /backups", coding).length > 1_000);
     }
 

@@ -61,7 +61,7 @@ class LateMessagesTest {
     }
 
     @Test
-    void a_call_is_refused_and_others_of_its_connection_go_on() throws Exception {
+    void aCallIsRefusedAndOthersOfItsConnectionGoOn() throws Exception {
         byte[] begun = Arrays.copyOf(FrameClient.framed(new byte[100_000]), 10_000);
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, PUT);
@@ -78,7 +78,7 @@ class LateMessagesTest {
     }
 
     @Test
-    void a_request_is_reset_and_not_taken_for_a_shorter_one() throws Exception {
+    void aRequestIsResetAndNotTakenForAShorterOne() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, "/api/v1/body", "content-type", "application/octet-stream");
             client.send(FrameClient.DATA, 0, 1, new byte[10_000]);
@@ -89,7 +89,7 @@ class LateMessagesTest {
     }
 
     @Test
-    void a_body_that_no_route_reads_is_not_waited_for_without_end() throws Exception {
+    void aBodyThatNoRouteReadsIsNotWaitedForWithoutEnd() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, "/api/v1/unread", "content-type", "application/octet-stream");
             client.send(FrameClient.DATA, 0, 1, new byte[10_000]);

@@ -58,7 +58,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void a_lease_is_granted_told_of_and_revoked_with_its_keys() {
+    void aLeaseIsGrantedToldOfAndRevokedWithItsKeys() {
         long id = grant();
         var kv = KvGrpc.newBlockingStub(server.client());
         kv.put(put("k", "1").toBuilder().setLease(id).build());
@@ -87,7 +87,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void one_stream_keeps_many_leases_alive_and_says_which_are_gone() throws Exception {
+    void oneStreamKeepsManyLeasesAliveAndSaysWhichAreGone() throws Exception {
         long first = grant();
         long second = grant();
         Received<KeepAliveRequest, KeepAliveResponse> received = Received.all();
@@ -103,7 +103,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void a_keep_alive_that_is_left_alone_goes_with_its_connection() throws Exception {
+    void aKeepAliveThatIsLeftAloneGoesWithItsConnection() throws Exception {
         var other = server.channel();
         Received<KeepAliveRequest, KeepAliveResponse> received = Received.all();
         var requests = LeaseGrpc.newStub(other).keepAlive(received);
@@ -115,7 +115,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void a_member_tells_of_itself_and_of_its_cluster() {
+    void aMemberTellsOfItselfAndOfItsCluster() {
         var status = cluster.status(StatusRequest.getDefaultInstance());
         assertEquals(Role.ROLE_LEADER, status.getRole());
         assertEquals(status.getNode(), status.getLeader());
@@ -138,7 +138,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void members_are_changed_on_any_member() throws Exception {
+    void membersAreChangedOnAnyMember() throws Exception {
         // Avoids spurious elections on a busy machine.
         Duration calm = Duration.ofSeconds(3);
         try (TestCluster three = TestCluster.of(3).electionTimeout(calm).start(directory)) {

@@ -24,7 +24,7 @@ class LifetimeRoutesTest {
     }
 
     @Test
-    void a_ttl_is_set_told_and_removed() throws Exception {
+    void aTtlIsSetToldAndRemoved() throws Exception {
         server.put("/kv/a", "{\"value\":1,\"ttl\":100}");
         Expect.ok("{\"ttl\":100}", server.get("/kv/a/ttl"));
         Expect.okBegins(
@@ -36,7 +36,7 @@ class LifetimeRoutesTest {
     }
 
     @Test
-    void touch_starts_a_ttl_and_needs_a_key() throws Exception {
+    void touchStartsATtlAndNeedsAKey() throws Exception {
         server.put("/kv/a", "{\"value\":1}");
         Expect.ok("{\"ttl\":50}", server.post("/kv/a/touch", "{\"ttl\":50}"));
         Expect.ok("{\"ttl\":50}", server.get("/kv/a/ttl"));
@@ -54,14 +54,14 @@ class LifetimeRoutesTest {
     }
 
     @Test
-    void a_key_may_end_like_a_sub_resource_when_it_is_encoded() throws Exception {
+    void aKeyMayEndLikeASubResourceWhenItIsEncoded() throws Exception {
         server.put("/kv/a%2Fttl", "{\"value\":1}");
         Expect.okBegins("{\"value\":1,", server.get("/kv/a%2Fttl"));
         assertTrue(server.concord().store().get("a/ttl").isPresent());
     }
 
     @Test
-    void keys_of_a_lease_end_with_it() throws Exception {
+    void keysOfALeaseEndWithIt() throws Exception {
         Expect.ok(
                 "{\"id\":1,\"granted_ttl\":60,\"ttl\":60}", server.post("/leases", "{\"ttl\":60}"));
         server.put("/kv/a", "{\"value\":1,\"lease\":1}");

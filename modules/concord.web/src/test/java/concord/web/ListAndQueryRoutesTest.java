@@ -61,14 +61,14 @@ class ListAndQueryRoutesTest {
                 "?order=desc|b/2 b/1 a/2 a/1",
                 "?prefix=c/|",
             })
-    void a_list_has_the_keys_of_its_range_in_order(String query, String keys) throws Exception {
+    void aListHasTheKeysOfItsRangeInOrder(String query, String keys) throws Exception {
         letters();
         assertEquals(
                 keys == null ? "" : keys, String.join(" ", keys(server.get("/kv" + query).body())));
     }
 
     @Test
-    void a_page_leads_to_the_next_one() throws Exception {
+    void aPageLeadsToTheNextOne() throws Exception {
         letters();
         List<String> all = new ArrayList<>();
         String cursor = "";
@@ -82,7 +82,7 @@ class ListAndQueryRoutesTest {
     }
 
     @Test
-    void a_list_may_leave_out_values_count_and_look_back() throws Exception {
+    void aListMayLeaveOutValuesCountAndLookBack() throws Exception {
         letters();
         store.put("a/1", Value.of("new"));
         Expect.ok(
@@ -96,7 +96,7 @@ class ListAndQueryRoutesTest {
     }
 
     @Test
-    void a_key_that_is_not_text_is_listed_as_base64() throws Exception {
+    void aKeyThatIsNotTextIsListedAsBase64() throws Exception {
         store.put(Key.of(new byte[] {(byte) 0xff}), Value.raw(new byte[] {1}));
         Expect.ok(
                 "{\"entries\":[{\"key\":\"/w==\",\"key_encoding\":\"base64\",\"value\":\"AQ==\","
@@ -117,12 +117,12 @@ class ListAndQueryRoutesTest {
                 "?revision=7|revision is 7",
                 "?timeout=soon|timeout is 'soon'; it must be a duration",
             })
-    void a_list_that_is_none(String query, String message) throws Exception {
+    void aListThatIsNone(String query, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.get("/kv" + query));
     }
 
     @Test
-    void what_is_forgotten_is_told_before_the_answer_begins() throws Exception {
+    void whatIsForgottenIsToldBeforeTheAnswerBegins() throws Exception {
         letters();
         store.compact(3);
         Expect.refused(410, "COMPACTED", "the oldest available is 3", server.get("/kv?revision=1"));
@@ -131,7 +131,7 @@ class ListAndQueryRoutesTest {
     }
 
     @Test
-    void a_long_list_is_whole_and_compressed_when_that_is_asked_for() throws Exception {
+    void aLongListIsWholeAndCompressedWhenThatIsAskedFor() throws Exception {
         List<String> keys = IntStream.range(0, 20_000).mapToObj("key/%05d"::formatted).toList();
         keys.forEach(key -> store.put(key, Value.of(key)));
 
@@ -158,8 +158,7 @@ class ListAndQueryRoutesTest {
         "identity,0",
         "br,0",
     })
-    void a_value_is_compressed_only_for_who_takes_it(String accepted, int compressed)
-            throws Exception {
+    void aValueIsCompressedOnlyForWhoTakesIt(String accepted, int compressed) throws Exception {
         store.put("a", Value.of("x".repeat(5_000)));
         store.put("b", Value.of("x"));
         var large = server.sendForBytes(server.to("/kv/a").header("Accept-Encoding", accepted));
@@ -178,7 +177,7 @@ class ListAndQueryRoutesTest {
     }
 
     @Test
-    void a_query_finds_counts_explains_and_deletes() throws Exception {
+    void aQueryFindsCountsExplainsAndDeletes() throws Exception {
         store.put("u/ada", Value.json("{\"role\":\"admin\",\"age\":36}"));
         store.put("u/bob", Value.json("{\"role\":\"user\",\"age\":20}"));
         store.put("u/cyd", Value.json("{\"role\":\"admin\",\"age\":50}"));
@@ -216,7 +215,7 @@ class ListAndQueryRoutesTest {
 
     /// As text they would name other keys.
     @Test
-    void keys_that_are_not_text_are_base64() throws Exception {
+    void keysThatAreNotTextAreBase64() throws Exception {
         store.put("a", Value.json("{\"n\":1}"));
         store.put(Key.of(new byte[] {-1, 1}), Value.json("{\"n\":1}"));
         server.put("/indexes/n", "{\"path\":\"/n\"}");
@@ -242,12 +241,12 @@ class ListAndQueryRoutesTest {
                 "{\"sort\":\"key\"}|'sort' is not known here",
                 "{\"cursor\":1}|cursor must be a text",
             })
-    void a_query_that_is_none(String body, String message) throws Exception {
+    void aQueryThatIsNone(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/query", body));
     }
 
     @Test
-    void an_index_is_declared_looked_up_and_dropped() throws Exception {
+    void anIndexIsDeclaredLookedUpAndDropped() throws Exception {
         store.put("a", Value.json("{\"n\":1}"));
         store.put("b", Value.json("{\"n\":\"1\"}"));
         store.put("c", Value.json("{\"n\":5}"));

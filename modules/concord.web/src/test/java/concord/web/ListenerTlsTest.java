@@ -77,8 +77,7 @@ class ListenerTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void both_versions_are_spoken_and_many_requests_on_one_connection(String version)
-            throws Exception {
+    void bothVersionsAreSpokenAndManyRequestsOnOneConnection(String version) throws Exception {
         try (HttpEndpoint server = start();
                 TlsWire wire = new TlsWire(server.address(), OURS.trusting(null), only(version))) {
             assertEquals("https", server.address().replaceFirst(":.*", ""));
@@ -90,7 +89,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void keys_of_rsa_are_as_good() throws Exception {
+    void keysOfRsaAreAsGood() throws Exception {
         TestCertificates.write(directory, OURS.rsaServer());
         try (HttpEndpoint server = start()) {
             for (String version : List.of("TLSv1.2", "TLSv1.3")) {
@@ -106,7 +105,7 @@ class ListenerTlsTest {
     /// ClientHello.
     @ParameterizedTest
     @CsvSource({"0301, TLS 1.0", "0302, TLS 1.1"})
-    void older_versions_are_refused(String version, String name) throws Exception {
+    void olderVersionsAreRefused(String version, String name) throws Exception {
         try (HttpEndpoint server = start()) {
             assertEquals(
                     "15030300020246",
@@ -116,7 +115,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void weak_suites_are_refused() throws Exception {
+    void weakSuitesAreRefused() throws Exception {
         TestCertificates.write(directory, OURS.rsaServer());
         String cbc = "c027c028c013c014"; // forward secrecy, but CBC
         String noSecrecy = "009c009d003c002f"; // key exchange by RSA alone
@@ -135,7 +134,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void the_protocol_of_the_application_is_agreed_on() throws Exception {
+    void theProtocolOfTheApplicationIsAgreedOn() throws Exception {
         try (HttpEndpoint server = start();
                 TlsWire wire =
                         new TlsWire(
@@ -150,7 +149,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void without_an_authority_of_clients_none_is_asked_for() throws Exception {
+    void withoutAnAuthorityOfClientsNoneIsAskedFor() throws Exception {
         try (HttpEndpoint server = start()) {
             assertEquals("nobody", who(server, OURS.client("app")));
         }
@@ -161,7 +160,7 @@ class ListenerTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"required", ""})
-    void clients_need_a_certificate_when_it_is_required(String clientAuth) throws Exception {
+    void clientsNeedACertificateWhenItIsRequired(String clientAuth) throws Exception {
         try (HttpEndpoint server = asking(clientAuth)) {
             assertEquals("CN=app", who(server, OURS.client("app")));
             assertThrows(IOException.class, () -> who(server, null));
@@ -171,7 +170,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void a_failed_handshake_is_logged_once_with_address_subject_and_reason() throws Exception {
+    void aFailedHandshakeIsLoggedOnceWithAddressSubjectAndReason() throws Exception {
         try (LogLines log = LogLines.of("concord.web");
                 HttpEndpoint server = asking("required")) {
             KeyedCertificate stranger = STRANGE.client("app");
@@ -198,7 +197,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void clients_may_have_a_certificate_when_it_is_optional() throws Exception {
+    void clientsMayHaveACertificateWhenItIsOptional() throws Exception {
         try (HttpEndpoint server = asking("optional")) {
             assertEquals("CN=app", who(server, OURS.client("app")));
             assertEquals("nobody", who(server, null));
@@ -207,7 +206,7 @@ class ListenerTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"required", "optional"})
-    void a_stranger_with_a_certificate_is_refused(String clientAuth) throws Exception {
+    void aStrangerWithACertificateIsRefused(String clientAuth) throws Exception {
         Instant past = Instant.parse("2025-03-01T00:00:00Z");
         try (HttpEndpoint server = asking(clientAuth)) {
             // A JDK client sends its certificate only if the server names its CA, so both CAs have
@@ -234,7 +233,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void plain_http_is_cut_and_harms_nobody() throws Exception {
+    void plainHttpIsCutAndHarmsNobody() throws Exception {
         try (HttpEndpoint server = start();
                 TlsWire other = new TlsWire(server.address(), OURS.trusting(null))) {
             for (int i = 0; i < 3; i++) {
@@ -256,7 +255,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void a_close_finishes_what_is_under_way_over_tls_too() throws Exception {
+    void aCloseFinishesWhatIsUnderWayOverTlsToo() throws Exception {
         HttpEndpoint server = start();
         try (TlsWire idle = new TlsWire(server.address(), OURS.trusting(null))) {
             assertEquals(NOBODY, idle.get("/who"));
@@ -266,7 +265,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void large_values_come_and_go_whole() throws Exception {
+    void largeValuesComeAndGoWhole() throws Exception {
         Settings settings = TestCertificates.settings(directory);
         try (TestServer server = new TestServer(settings, OURS.trusting(null))) {
             String value = "x".repeat(5_000_000);

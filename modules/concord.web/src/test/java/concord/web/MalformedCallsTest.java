@@ -63,7 +63,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void messages_may_be_cut_anywhere() throws IOException {
+    void messagesMayBeCutAnywhere() throws IOException {
         client.call(stream, STATUS);
         for (byte it : EMPTY) {
             client.send(DATA, 0, stream, it);
@@ -73,7 +73,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void a_method_that_is_not_there() throws IOException {
+    void aMethodThatIsNotThere() throws IOException {
         client.call(stream, "/concord.v1.Kv/Nothing");
         isRefused(Status.Code.UNIMPLEMENTED, "unknown method /concord.v1.Kv/Nothing");
         client.call(stream, "/");
@@ -81,7 +81,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void what_is_refused_early_may_still_be_sent() throws IOException {
+    void whatIsRefusedEarlyMayStillBeSent() throws IOException {
         client.call(stream, "/concord.v1.Kv/Nothing");
         client.trailers(stream);
         FrameClient.Frame reset = client.next(RST_STREAM);
@@ -93,14 +93,14 @@ class MalformedCallsTest {
     }
 
     @Test
-    void bytes_that_are_no_message() throws IOException {
+    void bytesThatAreNoMessage() throws IOException {
         client.call(stream, PUT);
         client.send(DATA, END_STREAM, stream, framed(new byte[] {-1, -1, -1, -1}));
         isRefused(Status.Code.INVALID_ARGUMENT, "malformed request message for concord.v1.Kv/Put");
     }
 
     @Test
-    void a_message_that_ends_too_early() throws IOException {
+    void aMessageThatEndsTooEarly() throws IOException {
         client.call(stream, PUT);
         client.send(
                 DATA,
@@ -119,7 +119,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void no_message_or_two() throws IOException {
+    void noMessageOrTwo() throws IOException {
         client.call(stream, STATUS);
         client.send(DATA, END_STREAM, stream);
         isRefused(Status.Code.INVALID_ARGUMENT, "the request has no message");
@@ -130,7 +130,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void a_message_that_is_longer_than_any_may_be() throws IOException {
+    void aMessageThatIsLongerThanAnyMayBe() throws IOException {
         client.call(stream, PUT);
         client.send(DATA, 0, stream, (byte) 0, (byte) -1, (byte) -1, (byte) -1, (byte) -1);
         isRefused(Status.Code.INVALID_ARGUMENT, "a message has 4294967295 bytes");
@@ -149,7 +149,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void headers_that_are_not_as_they_should_be() throws IOException {
+    void headersThatAreNotAsTheyShouldBe() throws IOException {
         client.call(stream, STATUS, "grpc-timeout", "5 seconds");
         isRefused(Status.Code.INVALID_ARGUMENT, "grpc-timeout is '5 seconds'");
         client.call(stream, STATUS, "content-type", "application/grpc+json");
@@ -157,20 +157,20 @@ class MalformedCallsTest {
     }
 
     @Test
-    void a_deadline_that_has_passed() throws IOException {
+    void aDeadlineThatHasPassed() throws IOException {
         client.call(stream, STATUS, "grpc-timeout", "1n");
         client.send(DATA, END_STREAM, stream, EMPTY);
         isRefused(Status.Code.DEADLINE_EXCEEDED, "the deadline was exceeded");
     }
 
     @Test
-    void a_stream_whose_client_says_nothing_ends_with_its_deadline() throws IOException {
+    void aStreamWhoseClientSaysNothingEndsWithItsDeadline() throws IOException {
         client.call(stream, KEEP_ALIVE, "grpc-timeout", "200m");
         isRefused(Status.Code.DEADLINE_EXCEEDED, "the deadline was exceeded");
     }
 
     @Test
-    void resets_and_silence() throws IOException {
+    void resetsAndSilence() throws IOException {
         client.call(stream, PUT);
         client.send(RST_STREAM, 0, stream, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
         goesOn();
@@ -182,7 +182,7 @@ class MalformedCallsTest {
 
     /// As every client does whose cancel crosses an answer.
     @Test
-    void resets_of_what_is_over_end_no_other_call() throws IOException {
+    void resetsOfWhatIsOverEndNoOtherCall() throws IOException {
         client.call(stream, STATUS);
         client.send(DATA, END_STREAM, stream, EMPTY);
         client.trailers(stream);
@@ -197,7 +197,7 @@ class MalformedCallsTest {
 
     /// As clients of Netty do when a call is cancelled before its message is on the wire.
     @Test
-    void the_rest_of_a_call_behind_its_reset() throws IOException {
+    void theRestOfACallBehindItsReset() throws IOException {
         client.call(stream, PUT);
         client.send(RST_STREAM, 0, stream, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
         client.send(DATA, END_STREAM, stream, EMPTY);
@@ -209,7 +209,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void a_request_that_is_no_call_is_one_of_http() throws IOException {
+    void aRequestThatIsNoCallIsOneOfHttp() throws IOException {
         client.call(stream, STATUS, "content-type", "text/plain");
         client.send(DATA, END_STREAM, stream);
         assertEquals(stream, client.next(HEADERS).stream);

@@ -24,7 +24,7 @@ class ManyCallsTest {
     /// The connection window must be refilled exactly: grpc-java closes the connection on an
     /// increment of 0, and stalls on too little.
     @Test
-    void share_the_window_of_their_connection() throws Exception {
+    void shareTheWindowOfTheirConnection() throws Exception {
         try (CallServer server = new CallServer()) {
             KvGrpc.KvStub kv = KvGrpc.newStub(server.client());
             var room = new Semaphore(UNDER_WAY);
@@ -63,7 +63,7 @@ class ManyCallsTest {
 
     /// Helidon must not collect the credit itself: it loses some when streams run concurrently.
     @Test
-    void have_their_part_of_the_window_given_back_after_16_kib() throws Exception {
+    void haveTheirPartOfTheWindowGivenBackAfter16Kib() throws Exception {
         try (CallServer server = new CallServer();
                 FrameClient client = new FrameClient(server.endpoint().address())) {
             String value = '"' + "x".repeat(20_000) + '"';

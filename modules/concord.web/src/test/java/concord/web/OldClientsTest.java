@@ -49,7 +49,7 @@ class OldClientsTest {
                 "POST /api/v1/query HTTP/1.0\nContent-Type: application/json\n"
                         + "Content-Length: 14\n\n{\"prefix\":\"k\"}",
             })
-    void have_whole_answers_without_chunks(String request) throws IOException {
+    void haveWholeAnswersWithoutChunks(String request) throws IOException {
         String[] answer = answer(request).split("\r\n\r\n", 2);
         assertTrue(answer[0].startsWith("HTTP/1.1 200 OK\r\n"), answer[0]);
         assertTrue(answer[0].contains("\r\nConnection: close"), answer[0]);
@@ -59,7 +59,7 @@ class OldClientsTest {
     }
 
     @Test
-    void may_send_an_empty_line_before_a_request() throws IOException {
+    void maySendAnEmptyLineBeforeARequest() throws IOException {
         String live = "\nGET /api/v1/health/live HTTP/1.1\nHost: test\n\n";
         try (Wire wire = SERVER.wire()) {
             assertEquals(200, wire.send(live + live).receive().status());
@@ -68,7 +68,7 @@ class OldClientsTest {
     }
 
     @Test
-    void may_send_and_are_refused_as_others_are() throws IOException {
+    void maySendAndAreRefusedAsOthersAre() throws IOException {
         String put =
                 "PUT /api/v1/kv/new HTTP/1.0\nContent-Type: application/json\n"
                         + "Content-Length: 11\n\n{\"value\":1}";

@@ -45,7 +45,7 @@ class OpenApiTest {
     }
 
     @Test
-    void describes_every_route_with_its_parameters_and_nothing_else() throws Exception {
+    void describesEveryRouteWithItsParametersAndNothingElse() throws Exception {
         var routes = new TreeMap<String, Set<String>>();
         for (Route route : routes()) {
             routes.put(name(route), new TreeSet<>(route.parameters()));
@@ -57,7 +57,7 @@ class OpenApiTest {
     }
 
     @Test
-    void says_which_operations_need_a_token_and_how_they_are_refused() throws Exception {
+    void saysWhichOperationsNeedATokenAndHowTheyAreRefused() throws Exception {
         var needing = new TreeSet<String>();
         for (Route route : routes()) {
             if (route.door().isPresent()) {
@@ -85,7 +85,7 @@ class OpenApiTest {
     }
 
     @Test
-    void says_how_operations_can_be_refused_by_what_they_take() throws Exception {
+    void saysHowOperationsCanBeRefusedByWhatTheyTake() throws Exception {
         Set<String> guarded = new TreeSet<>();
         for (Route route : routes()) {
             if (route.door().isPresent()) {
@@ -154,7 +154,7 @@ class OpenApiTest {
     }
 
     @Test
-    void what_lies_outside_of_the_api_says_so() throws Exception {
+    void whatLiesOutsideOfTheApiSaysSo() throws Exception {
         Set<String> outside = new TreeSet<>();
         JsonNode document = document();
         document.path("paths")
@@ -174,7 +174,7 @@ class OpenApiTest {
     }
 
     @Test
-    void every_reference_leads_somewhere() throws Exception {
+    void everyReferenceLeadsSomewhere() throws Exception {
         JsonNode document = document();
         List<String> references = document.findValuesAsText("$ref");
         assertTrue(references.size() > 50, () -> "only " + references.size());
@@ -184,8 +184,7 @@ class OpenApiTest {
     }
 
     @Test
-    void every_operation_has_a_name_of_its_own_and_every_path_parameter_is_described()
-            throws Exception {
+    void everyOperationHasANameOfItsOwnAndEveryPathParameterIsDescribed() throws Exception {
         JsonNode document = document();
         Set<String> ids = new TreeSet<>();
         operations(document)

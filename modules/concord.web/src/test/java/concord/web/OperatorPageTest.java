@@ -28,7 +28,7 @@ class OperatorPageTest {
     }
 
     @Test
-    void it_is_shown_in_the_form_that_is_asked_for() throws Exception {
+    void itIsShownInTheFormThatIsAskedFor() throws Exception {
         try (Concord member = member(false);
                 TestServer server = TestServer.over(member)) {
             HttpResponse<String> plain = server.send(to(server));
@@ -48,7 +48,7 @@ class OperatorPageTest {
     }
 
     @Test
-    void it_needs_what_the_status_needs() throws Exception {
+    void itNeedsWhatTheStatusNeeds() throws Exception {
         try (Concord member = member(true);
                 TestServer server = TestServer.over(member)) {
             var tokens = member.access().tokens();
@@ -76,7 +76,7 @@ class OperatorPageTest {
     }
 
     @Test
-    void without_one_there_is_nothing() throws Exception {
+    void withoutOneThereIsNothing() throws Exception {
         try (TestServer server = new TestServer()) {
             HttpResponse<String> answer = server.send(to(server));
             Expect.refused(404, "NOT_FOUND", "no route matches /metrics", answer);

@@ -28,7 +28,7 @@ class PythonDocumentTest {
     private static final Path PYTHON = Path.of("/usr/bin/python3");
 
     @Test
-    void the_example_does_what_the_page_says(@TempDir Path directory) throws Exception {
+    void theExampleDoesWhatThePageSays(@TempDir Path directory) throws Exception {
         assertTrue(Files.isExecutable(PYTHON), NEEDS);
         String page = Files.readString(ROOT.resolve("docs/grpc.md"));
         String section = page.substring(page.indexOf("## Python\n"));

@@ -58,7 +58,7 @@ class QueryAndIndexCallsTest {
     }
 
     @Test
-    void a_query_finds_by_key_and_by_content() {
+    void aQueryFindsByKeyAndByContent() {
         var even =
                 QueryRequest.newBuilder()
                         .setPrefix("u/")
@@ -80,7 +80,7 @@ class QueryAndIndexCallsTest {
     }
 
     @Test
-    void a_limit_that_is_met_says_where_the_rest_begins() {
+    void aLimitThatIsMetSaysWhereTheRestBegins() {
         var two = QueryRequest.newBuilder().setPrefix("u/").setLimit(2).setKeysOnly(true);
         QueryResponse first = query.query(two.build()).next();
         assertEquals("u/1", first.getNext().toStringUtf8());
@@ -92,7 +92,7 @@ class QueryAndIndexCallsTest {
     }
 
     @Test
-    void a_query_is_counted_explained_and_deleted() {
+    void aQueryIsCountedExplainedAndDeleted() {
         var young =
                 QueryRequest.newBuilder()
                         .setPrefix("u/")
@@ -143,7 +143,7 @@ class QueryAndIndexCallsTest {
     }
 
     @Test
-    void an_index_is_created_looked_up_listed_and_dropped() {
+    void anIndexIsCreatedLookedUpListedAndDropped() {
         create("age", "/age", false);
         var age = LookupRequest.newBuilder().setName("age");
         assertEquals(List.of("other", "u/3"), lookup(age.clone().setValue("3")));
@@ -159,7 +159,7 @@ class QueryAndIndexCallsTest {
     }
 
     @Test
-    void an_index_refuses_what_cannot_be() {
+    void anIndexRefusesWhatCannotBe() {
         refused(
                 Status.Code.FAILED_PRECONDITION,
                 "CONDITION_FAILED",

@@ -38,7 +38,7 @@ class RefusalsTest {
     }
 
     @AfterEach
-    void nothing_was_changed() {
+    void nothingWasChanged() {
         assertEquals(revision, server.concord().status().revision());
     }
 
@@ -82,13 +82,12 @@ class RefusalsTest {
                 "{\"value\":\"?\",\"encoding\":\"base64\"}|value is not base64",
                 "{\"value\":1,\"compression\":\"zip\"}|compression must be auto, always or never",
             })
-    void a_body_that_is_not_a_json_object_with_a_value(String body, String message)
-            throws Exception {
+    void aBodyThatIsNotAJsonObjectWithAValue(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.put("/kv/a", body));
     }
 
     @Test
-    void a_malformed_body_by_line_and_column() throws Exception {
+    void aMalformedBodyByLineAndColumn() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -97,7 +96,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_body_that_is_not_utf_8() throws Exception {
+    void aBodyThatIsNotUtf8() throws Exception {
         byte[] latin1 = "{\"value\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
         byte[] utf16 = "{\"value\":1}".getBytes(StandardCharsets.UTF_16BE);
 
@@ -112,7 +111,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_body_nested_too_deep() throws Exception {
+    void aBodyNestedTooDeep() throws Exception {
         String deep = "[".repeat(100_000) + "]".repeat(100_000);
 
         Expect.refused(
@@ -133,7 +132,7 @@ class RefusalsTest {
                 "application/json; charset=utf-16|the charset of the body is 'utf-16'",
                 ";|Content-Type is missing",
             })
-    void a_body_of_another_type(String type, String message) throws Exception {
+    void aBodyOfAnotherType(String type, String message) throws Exception {
         Expect.refused(
                 415,
                 "UNSUPPORTED_MEDIA_TYPE",
@@ -142,7 +141,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_body_of_no_type() throws Exception {
+    void aBodyOfNoType() throws Exception {
         Expect.refused(
                 415,
                 "UNSUPPORTED_MEDIA_TYPE",
@@ -167,7 +166,7 @@ class RefusalsTest {
                 "consistency=\"strong\"|consistency is '\\\"strong\\\"'; it must be",
                 "=|unknown query parameter ''",
             })
-    void a_query_that_the_route_does_not_know(String query, String message) throws Exception {
+    void aQueryThatTheRouteDoesNotKnow(String query, String message) throws Exception {
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/kv/a?" + query + " HTTP/1.1\nHost: test\n\n");
             Expect.refused(400, "INVALID_REQUEST", message, wire.receive());
@@ -175,7 +174,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_flag_that_is_neither_true_nor_false() throws Exception {
+    void aFlagThatIsNeitherTrueNorFalse() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -184,7 +183,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_query_where_none_is_known() throws Exception {
+    void aQueryWhereNoneIsKnown() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -193,7 +192,7 @@ class RefusalsTest {
     }
 
     @Test
-    void an_accept_header_that_is_none() throws Exception {
+    void anAcceptHeaderThatIsNone() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
@@ -218,7 +217,7 @@ class RefusalsTest {
         "*",
         "/%zz",
     })
-    void a_path_that_is_not_there(String path) throws Exception {
+    void aPathThatIsNotThere(String path) throws Exception {
         try (Wire wire = server.wire()) {
             wire.send("GET " + path + " HTTP/1.1\nHost: test\n\n");
             Expect.refused(404, "NOT_FOUND", "no route matches " + path, wire.receive());
@@ -241,7 +240,7 @@ class RefusalsTest {
                 "PUT|/health|GET, HEAD",
                 "DELETE|/health/live|GET, HEAD",
             })
-    void a_method_that_the_path_does_not_have(String method, String path, String allowed)
+    void aMethodThatThePathDoesNotHave(String method, String path, String allowed)
             throws Exception {
         try (Wire wire = server.wire()) {
             wire.send(method + " /api/v1" + path + " HTTP/1.1\nHost: test\n\n");
@@ -253,7 +252,7 @@ class RefusalsTest {
     }
 
     @Test
-    void and_the_connection_can_be_used_again() throws Exception {
+    void andTheConnectionCanBeUsedAgain() throws Exception {
         try (Wire wire = server.wire()) {
             wire.send("PUT /nothing HTTP/1.1\nHost: test\nContent-Length: 4\n\nbody");
             assertEquals(404, wire.receive().status());
@@ -264,7 +263,7 @@ class RefusalsTest {
     }
 
     @Test
-    void a_store_that_has_stopped() throws Exception {
+    void aStoreThatHasStopped() throws Exception {
         try (TestServer stopped = new TestServer(Settings.defaults())) {
             stopped.concord().close();
 

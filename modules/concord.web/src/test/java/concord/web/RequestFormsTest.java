@@ -28,7 +28,7 @@ class RequestFormsTest {
     }
 
     @Test
-    void a_body_may_begin_with_a_byte_order_mark() throws Exception {
+    void aBodyMayBeginWithAByteOrderMark() throws Exception {
         server.put("/kv/a", "\ufeff{\"value\":1}");
 
         assertEquals(Value.of(1), stored());
@@ -36,7 +36,7 @@ class RequestFormsTest {
     }
 
     @Test
-    void numbers_and_flags_may_be_written_as_in_python() throws Exception {
+    void numbersAndFlagsMayBeWrittenAsInPython() throws Exception {
         server.put("/kv/a", "{\"value\":1,\"ttl\":60.0}");
 
         String read = server.get("/kv/a?with_ttl=True").body();
@@ -50,7 +50,7 @@ class RequestFormsTest {
     }
 
     @Test
-    void base64_may_have_line_ends() throws Exception {
+    void base64MayHaveLineEnds() throws Exception {
         server.put("/kv/a", "{\"value\":\"aGVs\\r\\nbG8=\\n\",\"encoding\":\"base64\"}");
 
         assertEquals(Value.raw("hello".getBytes(StandardCharsets.UTF_8)), stored());
@@ -58,7 +58,7 @@ class RequestFormsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x-UTF-16LE-BOM", "windows-1252"})
-    void another_encoding_is_refused_with_the_right_one(Charset charset) throws Exception {
+    void anotherEncodingIsRefusedWithTheRightOne(Charset charset) throws Exception {
         var body = BodyPublishers.ofString("{\"value\":\"café au lait\"}", charset);
 
         Expect.refused(

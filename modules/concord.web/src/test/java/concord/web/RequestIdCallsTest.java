@@ -63,7 +63,7 @@ class RequestIdCallsTest {
     }
 
     @Test
-    void it_is_the_clients_or_another_for_every_call() {
+    void itIsTheClientsOrAnotherForEveryCall() {
         try (CallServer server = new CallServer()) {
             server.concord().store().put("k", Value.of(1));
             assertEquals("job-7/step.2", answered(server, "job-7/step.2"));
@@ -75,7 +75,7 @@ class RequestIdCallsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"with space", "quo\"te"})
-    void it_is_not_what_could_not_stand_in_a_log(String id) {
+    void itIsNotWhatCouldNotStandInALog(String id) {
         try (CallServer server = new CallServer()) {
             server.concord().store().put("k", Value.of(1));
             String said = answered(server, id);
@@ -84,7 +84,7 @@ class RequestIdCallsTest {
     }
 
     @Test
-    void a_stream_has_it_and_so_has_what_is_refused() {
+    void aStreamHasItAndSoHasWhatIsRefused() {
         try (CallServer server = new CallServer()) {
             server.concord().store().put("k", Value.of(1));
             var kv = KvGrpc.newBlockingStub(client(server, "mine"));
@@ -110,7 +110,7 @@ class RequestIdCallsTest {
     }
 
     @Test
-    void what_is_told_to_the_log_within_a_call_has_it() {
+    void whatIsToldToTheLogWithinACallHasIt() {
         List<String> told = new CopyOnWriteArrayList<>();
         Handler handler =
                 new Handler() {

@@ -27,12 +27,12 @@ class RequestIdTest {
     }
 
     @Test
-    void is_the_clients_when_it_has_one() throws Exception {
+    void isTheClientsWhenItHasOne() throws Exception {
         assertEquals("job-7/step.2", answered("X-Request-Id: job-7/step.2\n"));
     }
 
     @Test
-    void is_another_for_every_request_without_one() throws Exception {
+    void isAnotherForEveryRequestWithoutOne() throws Exception {
         String one = answered("");
         String other = answered("");
         assertTrue(one.matches("[0-9a-f]{8}-[0-9]+"), one);
@@ -41,19 +41,19 @@ class RequestIdTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"with space", "quo\"te", "é"})
-    void is_not_what_could_not_stand_in_a_log(String id) throws Exception {
+    void isNotWhatCouldNotStandInALog(String id) throws Exception {
         assertTrue(answered("X-Request-Id: " + id + "\n").matches("[0-9a-f]{8}-[0-9]+"));
     }
 
     @Test
-    void is_not_longer_than_a_line_of_a_log() throws Exception {
+    void isNotLongerThanALineOfALog() throws Exception {
         String longest = "x".repeat(128);
         assertEquals(longest, answered("X-Request-Id: " + longest + "\n"));
         assertNotEquals(longest + "x", answered("X-Request-Id: " + longest + "x\n"));
     }
 
     @Test
-    void is_there_when_a_request_is_no_http() throws Exception {
+    void isThereWhenARequestIsNoHttp() throws Exception {
         try (Wire wire = server.wire()) {
             Map<String, String> headers = wire.send("NONSENSE\n\n").receive().headers();
             assertTrue(headers.containsKey("X-Request-Id"), headers::toString);

@@ -74,7 +74,7 @@ class RequestRoomCallsTest {
     }
 
     @Test
-    void a_call_is_refused_when_others_take_the_room() throws Exception {
+    void aCallIsRefusedWhenOthersTakeTheRoom() throws Exception {
         var slow = KvGrpc.newFutureStub(server.client()).put(put("slow", 800_000));
         begun.await();
         assertTrue(server.endpoint().heldBytes() >= 800_000);
@@ -94,7 +94,7 @@ class RequestRoomCallsTest {
     }
 
     @Test
-    void what_a_client_leaves_behind_is_given_back() throws Exception {
+    void whatAClientLeavesBehindIsGivenBack() throws Exception {
         byte[] begin = FrameClient.framed(new byte[LARGEST]);
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             client.call(1, PUT);
@@ -112,7 +112,7 @@ class RequestRoomCallsTest {
     }
 
     @Test
-    void who_announces_much_and_sends_little_takes_little() throws Exception {
+    void whoAnnouncesMuchAndSendsLittleTakesLittle() throws Exception {
         byte[] begin = Arrays.copyOf(FrameClient.framed(new byte[LARGEST]), 5);
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             for (int stream = 1; stream < 2_000; stream += 2) {

@@ -80,7 +80,7 @@ class RequestRoomTest {
     }
 
     @Test
-    void a_request_is_refused_when_others_take_the_room() throws Exception {
+    void aRequestIsRefusedWhenOthersTakeTheRoom() throws Exception {
         try (Wire wire = sendAlmost()) {
             for (int bytes : List.of(LARGE, LARGEST)) {
                 HttpResponse<String> answer = put("refused", bytes);
@@ -107,7 +107,7 @@ class RequestRoomTest {
     }
 
     @Test
-    void small_requests_pass_while_large_ones_take_all_the_room() throws Exception {
+    void smallRequestsPassWhileLargeOnesTakeAllTheRoom() throws Exception {
         try (Wire _ = stall(LARGEST / 2);
                 Wire _ = stall(LARGEST / 2 + HttpEndpoint.ENVELOPE_BYTES)) {
             assertEquals(200, put("tiny", 10).statusCode());
@@ -116,7 +116,7 @@ class RequestRoomTest {
     }
 
     @Test
-    void an_upload_that_has_stopped_gives_way() throws Exception {
+    void anUploadThatHasStoppedGivesWay() throws Exception {
         server.close();
         start(Duration.ofMillis(50));
         try (Wire stopped = stall(LARGE)) {
@@ -126,13 +126,13 @@ class RequestRoomTest {
     }
 
     @Test
-    void what_a_client_leaves_behind_is_given_back() throws Exception {
+    void whatAClientLeavesBehindIsGivenBack() throws Exception {
         sendAlmost().close();
         Await.until("the room is free", () -> isTaken(LARGEST));
     }
 
     @Test
-    void what_is_refused_gives_its_room_back() throws Exception {
+    void whatIsRefusedGivesItsRoomBack() throws Exception {
         for (int i = 0; i < 3; i++) {
             assertEquals(413, put("refused", LARGEST + 1).statusCode());
             assertEquals(400, server.put("/kv/a", "{".repeat(LARGE)).statusCode());
@@ -142,7 +142,7 @@ class RequestRoomTest {
     }
 
     @Test
-    void many_get_in_one_after_the_other_when_they_try_again() throws Exception {
+    void manyGetInOneAfterTheOtherWhenTheyTryAgain() throws Exception {
         AtomicInteger refused = new AtomicInteger();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> all = new ArrayList<>();

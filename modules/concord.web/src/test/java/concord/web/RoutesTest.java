@@ -55,7 +55,7 @@ class RoutesTest {
         "GET,/things/bulk,segment",
         "PUT,/things/bulk,put bulk",
     })
-    void the_most_particular_path_with_the_method_answers(String method, String path, String answer)
+    void theMostParticularPathWithTheMethodAnswers(String method, String path, String answer)
             throws IOException {
         assertEquals(
                 "{\"status\":\"ok\",\"data\":{\"route\":\"" + answer + "\"}}",
@@ -63,7 +63,7 @@ class RoutesTest {
     }
 
     @Test
-    void allow_lists_the_methods_of_every_route_that_fits() throws IOException {
+    void allowListsTheMethodsOfEveryRouteThatFits() throws IOException {
         assertEquals("GET, HEAD, PUT", request("POST", "/things/bulk").headers().get("Allow"));
         assertEquals("GET, HEAD", request("PUT", "/things/other").headers().get("Allow"));
     }

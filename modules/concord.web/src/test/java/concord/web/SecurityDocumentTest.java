@@ -21,7 +21,7 @@ class SecurityDocumentTest {
     @TempDir private Path directory;
 
     @Test
-    void shows_what_the_server_does() throws Exception {
+    void showsWhatTheServerDoes() throws Exception {
         String text = Files.readString(DOCUMENT);
         // The server is started here, on a port of its own.
         Path page = directory.resolve("page.md");

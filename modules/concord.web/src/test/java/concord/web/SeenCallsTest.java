@@ -52,7 +52,7 @@ class SeenCallsTest {
     }
 
     @Test
-    void calls_are_seen_by_method() throws Exception {
+    void callsAreSeenByMethod() throws Exception {
         try (CallServer server = new CallServer(Settings.defaults(), observer)) {
             server.concord().store().put("k", Value.of(1));
             var kv = KvGrpc.newBlockingStub(server.client());

@@ -98,7 +98,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void requests_are_seen_by_route_and_hand_their_trace_on() throws Exception {
+    void requestsAreSeenByRouteAndHandTheirTraceOn() throws Exception {
         try (Concord concord =
                         Concord.inMemory(
                                 Settings.defaults(), List.of(observer), Surroundings.REAL);
@@ -119,7 +119,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void a_response_names_its_span_if_there_is_one() throws Exception {
+    void aResponseNamesItsSpanIfThereIsOne() throws Exception {
         try (Concord concord =
                         Concord.inMemory(
                                 Settings.defaults(), List.of(observer), Surroundings.REAL);
@@ -132,7 +132,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void what_is_not_there_has_no_route_and_methods_are_those_of_http() throws Exception {
+    void whatIsNotThereHasNoRouteAndMethodsAreThoseOfHttp() throws Exception {
         try (Concord concord =
                         Concord.inMemory(
                                 Settings.defaults(), List.of(observer), Surroundings.REAL);
@@ -149,8 +149,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void a_client_that_goes_in_the_middle_of_its_request_is_no_fault_of_the_server()
-            throws Exception {
+    void aClientThatGoesInTheMiddleOfItsRequestIsNoFaultOfTheServer() throws Exception {
         try (Concord concord =
                         Concord.inMemory(
                                 Settings.defaults(), List.of(observer), Surroundings.REAL);

@@ -75,14 +75,14 @@ class SpelledHeadersTest {
     }
 
     @Test
-    void are_understood_in_each_form() throws IOException {
+    void areUnderstoodInEachForm() throws IOException {
         for (int kind : List.of(0x00, 0x10, 0x40)) {
             isAnswered(0, all(kind));
         }
     }
 
     @Test
-    void are_understood_with_padding_and_priority() throws IOException {
+    void areUnderstoodWithPaddingAndPriority() throws IOException {
         byte[] block = all(0x40);
         var payload = new ByteArrayOutputStream();
         payload.write(7);
@@ -93,7 +93,7 @@ class SpelledHeadersTest {
     }
 
     @Test
-    void are_understood_however_they_are_cut() throws IOException {
+    void areUnderstoodHoweverTheyAreCut() throws IOException {
         for (byte one : FrameClient.frame(FrameClient.HEADERS, END_HEADERS, stream, all(0x40))) {
             client.write(new byte[] {one});
         }
@@ -101,7 +101,7 @@ class SpelledHeadersTest {
     }
 
     @Test
-    void are_understood_when_others_follow_in_another_frame() throws IOException {
+    void areUnderstoodWhenOthersFollowInAnotherFrame() throws IOException {
         byte[] block = all(0x00);
         for (int cut : List.of(84, 86, block.length - 5)) {
             client.send(FrameClient.HEADERS, 0, stream, Arrays.copyOf(block, cut));
@@ -115,7 +115,7 @@ class SpelledHeadersTest {
     }
 
     @Test
-    void are_remembered_as_they_were() throws IOException {
+    void areRememberedAsTheyWere() throws IOException {
         var block = new ByteArrayOutputStream();
         spelled(block, 0x40, ":path", CHECK);
         spelled(block, 0x40, ":authority", "localhost");

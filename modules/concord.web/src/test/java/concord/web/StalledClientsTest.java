@@ -96,7 +96,7 @@ class StalledClientsTest {
     }
 
     @Test
-    void hold_up_no_deadline_of_the_process() throws Exception {
+    void holdUpNoDeadlineOfTheProcess() throws Exception {
         try (FrameClient client = stalled()) {
             client.call(3, KEEP_ALIVE, "grpc-timeout", "100m");
             callsAre(2);
@@ -108,7 +108,7 @@ class StalledClientsTest {
     }
 
     @Test
-    void hold_up_no_end_of_the_server() throws Exception {
+    void holdUpNoEndOfTheServer() throws Exception {
         try (FrameClient client = stalled()) {
             client.call(3, KEEP_ALIVE);
             callsAre(2);

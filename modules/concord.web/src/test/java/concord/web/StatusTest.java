@@ -27,7 +27,7 @@ class StatusTest {
     }
 
     @Test
-    void of_a_member_that_serves() throws Exception {
+    void ofAMemberThatServes() throws Exception {
         server.put("/kv/a", "{\"value\":\"one\"}");
         server.put("/kv/b", "{\"value\":\"two\"}");
         Status status = server.concord().status();
@@ -54,7 +54,7 @@ class StatusTest {
     }
 
     @Test
-    void of_a_member_that_does_not_serve_is_told_as_well() throws Exception {
+    void ofAMemberThatDoesNotServeIsToldAsWell() throws Exception {
         server.concord().close();
 
         HttpResponse<String> answer = server.get("/status");

@@ -9,7 +9,7 @@ class StoppedWatchTest {
 
     /// Clients would treat a truncated response as a failure.
     @Test
-    void ends_as_answers_end() throws IOException {
+    void endsAsAnswersEnd() throws IOException {
         TestServer server = new TestServer();
         try (Wire wire = server.wire()) {
             wire.send("GET /api/v1/watch?key=a HTTP/1.1\nHost: test\n\n").awaitText("\nid: 0");

@@ -102,7 +102,7 @@ class StoppingServerTest {
     }
 
     @Test
-    void says_which_calls_count_and_answers_them() throws Exception {
+    void saysWhichCallsCountAndAnswersThem() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, "/concord.v1.Cluster/Status");
             client.data(1, FrameClient.framed(new byte[0]));
@@ -125,7 +125,7 @@ class StoppingServerTest {
     }
 
     @Test
-    void tells_clients_that_ask_for_nothing() throws Exception {
+    void tellsClientsThatAskForNothing() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.next(FrameClient.SETTINGS);
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(endpoint::close);
@@ -135,7 +135,7 @@ class StoppingServerTest {
     }
 
     @Test
-    void ends_watches_as_answers_end() throws Exception {
+    void endsWatchesAsAnswersEnd() throws Exception {
         var headers = new IndexedHeaders();
         headers.field(":method", "GET");
         headers.field(":scheme", "http");
@@ -154,7 +154,7 @@ class StoppingServerTest {
     }
 
     @Test
-    void says_it_of_a_connection_that_is_ended_for_an_error_too() throws Exception {
+    void saysItOfAConnectionThatIsEndedForAnErrorToo() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, "/concord.v1.Cluster/Status");
             client.data(1, FrameClient.framed(new byte[0]));
@@ -165,7 +165,7 @@ class StoppingServerTest {
     }
 
     @Test
-    void says_it_of_a_connection_that_is_idle() throws Exception {
+    void saysItOfAConnectionThatIsIdle() throws Exception {
         var soon = Duration.ofMillis(100);
         HttpEndpoint impatient =
                 HttpEndpoint.start(
@@ -186,7 +186,7 @@ class StoppingServerTest {
 
     /// Uses the library's own retry rules.
     @Test
-    void lets_no_client_repeat_a_write_that_was_carried_out() throws Exception {
+    void letsNoClientRepeatAWriteThatWasCarriedOut() throws Exception {
         ManagedChannel channel = CallServer.builder(endpoint.address()).usePlaintext().build();
         KvGrpc.KvFutureStub kv = KvGrpc.newFutureStub(channel);
         try {

@@ -30,7 +30,7 @@ class TlsCallsTest {
     @TempDir Path directory;
 
     @Test
-    void calls_are_made_over_tls() throws Exception {
+    void callsAreMadeOverTls() throws Exception {
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
         Authority authority = new Authority("Concord test CA", yesterday, tomorrow);

@@ -63,7 +63,7 @@ class TlsErrorsTest {
     }
 
     @Test
-    void half_of_the_settings() {
+    void halfOfTheSettings() {
         assertEquals(
                 "tls.cert is set and tls.key is not; set both for TLS, or neither",
                 refusal(Map.of("tls.cert", "cert.pem")));
@@ -81,7 +81,7 @@ class TlsErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"required", "optional"})
-    void clients_are_asked_for_and_nobody_says_who_may_sign(String clientAuth) {
+    void clientsAreAskedForAndNobodySaysWhoMaySign(String clientAuth) {
         assertEquals(
                 "tls.client-auth is '"
                         + clientAuth
@@ -91,7 +91,7 @@ class TlsErrorsTest {
     }
 
     @Test
-    void a_value_that_is_none() {
+    void aValueThatIsNone() {
         ConcordException refused =
                 assertThrows(
                         ConcordException.InvalidRequest.class,
@@ -104,7 +104,7 @@ class TlsErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"tls.cert", "tls.key", "tls.client-ca"})
-    void a_file_that_is_not_there(String setting) {
+    void aFileThatIsNotThere(String setting) {
         assertEquals(
                 setting + " DIR/none.pem does not exist; check the path",
                 refusal(with(setting, "none.pem")));
@@ -112,7 +112,7 @@ class TlsErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"tls.cert", "tls.key", "tls.client-ca"})
-    void a_file_that_is_a_directory(String setting) throws IOException {
+    void aFileThatIsADirectory(String setting) throws IOException {
         Files.createDirectory(directory.resolve("directory.pem"));
         assertTrue(
                 refusal(with(setting, "directory.pem"))
@@ -125,8 +125,7 @@ class TlsErrorsTest {
         "tls.key, has no private key in PEM, openssl pkey -inform der",
         "tls.client-ca, has no certificate in PEM, openssl x509 -inform der",
     })
-    void a_file_that_is_something_else(String setting, String what, String action)
-            throws IOException {
+    void aFileThatIsSomethingElse(String setting, String what, String action) throws IOException {
         Files.writeString(directory.resolve("other.pem"), "http: {port: 4000}\n");
         String message = refusal(with(setting, "other.pem"));
         assertTrue(message.startsWith(setting + " DIR/other.pem " + what), message);
@@ -134,7 +133,7 @@ class TlsErrorsTest {
     }
 
     @Test
-    void a_key_that_is_encrypted() throws IOException {
+    void aKeyThatIsEncrypted() throws IOException {
         Files.writeString(
                 directory.resolve("key.pem"),
                 "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----");
@@ -146,7 +145,7 @@ class TlsErrorsTest {
     }
 
     @Test
-    void a_key_of_another_certificate() throws IOException {
+    void aKeyOfAnotherCertificate() throws IOException {
         Files.writeString(directory.resolve("key.pem"), OURS.server().keyPem());
         assertEquals(
                 "tls.key DIR/key.pem is not the key of the certificate in tls.cert DIR/cert.pem"
@@ -156,14 +155,14 @@ class TlsErrorsTest {
     }
 
     @Test
-    void a_chain_whose_authority_comes_first() throws IOException {
+    void aChainWhoseAuthorityComesFirst() throws IOException {
         Path cert = directory.resolve("cert.pem");
         Files.writeString(cert, OURS.pem() + Files.readString(cert));
         assertTrue(refusal(with()).contains("the key's certificate first in its file"));
     }
 
     @Test
-    void an_expired_certificate_is_no_more_than_a_warning() throws Exception {
+    void anExpiredCertificateIsNoMoreThanAWarning() throws Exception {
         TestCertificates.write(directory, OURS.server(Instant.parse("2025-03-01T00:00:00Z")));
         try (LogLines log = LogLines.of("concord.web");
                 Concord concord = Concord.inMemory();

@@ -71,7 +71,7 @@ class TlsReloadTest {
     }
 
     @Test
-    void new_connections_see_the_new_certificate_and_old_ones_go_on() throws Exception {
+    void newConnectionsSeeTheNewCertificateAndOldOnesGoOn() throws Exception {
         try (TestServer server = start();
                 TlsWire old = new TlsWire(server.address(), OURS.trusting(null))) {
             assertTrue(old.get("/health").startsWith(OK));
@@ -92,7 +92,7 @@ class TlsReloadTest {
     }
 
     @Test
-    void broken_files_change_nothing_and_the_log_says_why() throws Exception {
+    void brokenFilesChangeNothingAndTheLogSaysWhy() throws Exception {
         try (TestServer server = start()) {
             Path cert = directory.resolve("cert.pem");
             Files.writeString(cert, "not a certificate");
@@ -127,7 +127,7 @@ class TlsReloadTest {
     }
 
     @Test
-    void an_authority_of_clients_is_replaced_and_no_session_outlives_it() throws Exception {
+    void anAuthorityOfClientsIsReplacedAndNoSessionOutlivesIt() throws Exception {
         String clients = directory.resolve("clients.pem").toString();
         SSLContext ours = OURS.trusting(OURS.client("ours"));
         SSLContext strangers = OURS.trusting(STRANGE.client("stranger"));
@@ -149,7 +149,7 @@ class TlsReloadTest {
     /// As a user would: with curl.
     @Test
     @Tag("system")
-    void curl_trusts_the_authority_and_nobody_else() throws Exception {
+    void curlTrustsTheAuthorityAndNobodyElse() throws Exception {
         Files.writeString(directory.resolve("other.pem"), STRANGE.pem());
         KeyedCertificate app = OURS.client("app");
         Files.writeString(directory.resolve("client.pem"), app.certificatePem());

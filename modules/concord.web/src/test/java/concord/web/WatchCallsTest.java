@@ -62,7 +62,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void a_watch_brings_each_change_in_order() throws Exception {
+    void aWatchBringsEachChangeInOrder() throws Exception {
         var received = watch(prefix("a/"));
         kv.put(put("a/1", "1"));
         kv.put(put("b", "1"));
@@ -88,7 +88,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void one_watch_too_many_is_refused() throws Exception {
+    void oneWatchTooManyIsRefused() throws Exception {
         try (Concord member = Concord.inMemory();
                 CallServer few =
                         new CallServer(
@@ -109,7 +109,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void a_watch_hears_only_what_it_wants() throws Exception {
+    void aWatchHearsOnlyWhatItWants() throws Exception {
         var received =
                 watch(
                         WatchRequest.newBuilder()
@@ -128,7 +128,7 @@ class WatchCallsTest {
 
     /// Progress messages have the same form as the first message.
     @Test
-    void a_watch_that_hears_of_nothing_tells_how_far_it_is() throws Exception {
+    void aWatchThatHearsOfNothingTellsHowFarItIs() throws Exception {
         try (Served served = Served.over(server.concord(), Duration.ofMillis(20))) {
             var channel = CallServer.builder(served.address()).usePlaintext().build();
             try {
@@ -149,7 +149,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void a_watch_goes_on_in_the_middle_of_a_large_revision() throws Exception {
+    void aWatchGoesOnInTheMiddleOfALargeRevision() throws Exception {
         String large = "\"" + "x".repeat(1000) + "\"";
         kv.put(put("before", "1"));
         kv.batchPut(
@@ -186,7 +186,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void a_watch_of_what_is_forgotten_is_told_from_where_it_can_hear_again() {
+    void aWatchOfWhatIsForgottenIsToldFromWhereItCanHearAgain() {
         kv.put(put("k", "1"));
         kv.put(put("k", "2"));
         kv.put(put("k", "3"));
@@ -204,7 +204,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void a_watch_that_cannot_be_is_refused() {
+    void aWatchThatCannotBeIsRefused() {
         var stub = WatchGrpc.newBlockingStub(server.client());
         refused(
                 Status.Code.INVALID_ARGUMENT,
@@ -224,7 +224,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void who_cancels_or_goes_leaves_nothing_behind() throws Exception {
+    void whoCancelsOrGoesLeavesNothingBehind() throws Exception {
         var cancelled = watch(prefix("a"));
         var gone = server.channel();
         Received<WatchRequest, WatchResponse> left = Received.all();
@@ -238,7 +238,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void a_deadline_ends_a_watch() throws Exception {
+    void aDeadlineEndsAWatch() throws Exception {
         Received<WatchRequest, WatchResponse> received = Received.all();
         WatchGrpc.newStub(server.client())
                 .withDeadlineAfter(300, TimeUnit.MILLISECONDS)
@@ -250,7 +250,7 @@ class WatchCallsTest {
     /// The 30 MB written while the client is not reading stay only in the history. The server
     /// buffers nothing, and the client no more than its window.
     @Test
-    void a_slow_reader_is_waited_for_and_misses_nothing() throws Exception {
+    void aSlowReaderIsWaitedForAndMissesNothing() throws Exception {
         Received<WatchRequest, WatchResponse> received = Received.asked();
         WatchGrpc.newStub(server.client())
                 .watch(prefix("k").setOmitPrevious(true).build(), received);
@@ -273,7 +273,7 @@ class WatchCallsTest {
 
     /// It stands still while others go on over the same connection.
     @Test
-    void a_slow_reader_holds_up_nobody() throws Exception {
+    void aSlowReaderHoldsUpNobody() throws Exception {
         Received<WatchRequest, WatchResponse> slow = Received.asked();
         WatchGrpc.newStub(server.client()).watch(prefix("k").build(), slow);
         for (int i = 0; i < 20; i++) {
@@ -289,7 +289,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void the_end_of_the_server_ends_watches_with_unavailable() throws Exception {
+    void theEndOfTheServerEndsWatchesWithUnavailable() throws Exception {
         var received = watch(prefix("a"));
         server.endpoint().close();
         StatusRuntimeException e = (StatusRuntimeException) received.end();

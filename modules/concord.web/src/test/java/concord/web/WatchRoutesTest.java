@@ -90,7 +90,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void brings_what_happens_with_what_was_there_before() throws Exception {
+    void bringsWhatHappensWithWhatWasThereBefore() throws Exception {
         store.put("a", Value.of("old"));
         try (Events events = new Events("?prefix=a", "")) {
             store.put("a", Value.of("new"));
@@ -116,7 +116,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void begins_in_the_past_and_filters() throws Exception {
+    void beginsInThePastAndFilters() throws Exception {
         store.put("k/1", Value.of(1));
         store.put("k/2", Value.of(2));
         store.delete("k/1");
@@ -133,8 +133,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void the_events_of_a_revision_are_told_apart_so_that_a_cut_between_them_loses_none()
-            throws Exception {
+    void theEventsOfARevisionAreToldApartSoThatACutBetweenThemLosesNone() throws Exception {
         store.txn(
                 Txn.of(
                         Put.of("a", Value.of(1)),
@@ -154,7 +153,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void a_client_that_is_cut_before_the_first_event_misses_nothing() throws Exception {
+    void aClientThatIsCutBeforeTheFirstEventMissesNothing() throws Exception {
         store.put("other", Value.of(0));
         String last;
         try (Events events = new Events("?prefix=a", "")) {
@@ -168,7 +167,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void a_watch_that_is_cut_again_and_again_hears_all_of_it_once_and_in_order() throws Exception {
+    void aWatchThatIsCutAgainAndAgainHearsAllOfItOnceAndInOrder() throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
@@ -198,7 +197,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void what_is_forgotten_is_refused_with_the_revision_to_begin_from() throws Exception {
+    void whatIsForgottenIsRefusedWithTheRevisionToBeginFrom() throws Exception {
         for (int i = 0; i < 5; i++) {
             store.put("a", Value.of(i));
         }
@@ -226,7 +225,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void an_event_source_comes_again_until_there_is_something_to_watch() throws Exception {
+    void anEventSourceComesAgainUntilThereIsSomethingToWatch() throws Exception {
         try (TestServer other = new TestServer()) {
             other.concord().close();
             assertEquals(503, other.get("/watch").statusCode());
@@ -240,7 +239,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void a_store_that_closes_ends_the_stream() throws Exception {
+    void aStoreThatClosesEndsTheStream() throws Exception {
         try (TestServer other = new TestServer()) {
             try (Wire wire = other.wire()) {
                 wire.send("GET /api/v1/watch HTTP/1.1\nHost: test\n\n");

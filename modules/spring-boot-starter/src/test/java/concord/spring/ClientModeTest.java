@@ -53,7 +53,7 @@ class ClientModeTest {
                 "concord.client.endpoints=URL,URL",
                 "concord.client.endpoints[0]=URL concord.client.endpoints[1]=URL"
             })
-    void endpoints_are_text_or_a_list(String properties) {
+    void endpointsAreTextOrAList(String properties) {
         try (Concord server = Concord.inMemory(Settings.parse(Map.of("http.port", "0")))) {
             application
                     .withPropertyValues(
@@ -73,7 +73,7 @@ class ClientModeTest {
         "concord.client.endpoints=, concord.client.endpoints is not set",
         "concord.client.endpoints=URL concord.client.key=key.pem, must be set together"
     })
-    void a_property_that_would_have_no_effect_stops_the_start(String properties, String reason) {
+    void aPropertyThatWouldHaveNoEffectStopsTheStart(String properties, String reason) {
         assertRefused(
                 reason,
                 application.withPropertyValues(
@@ -81,7 +81,7 @@ class ClientModeTest {
     }
 
     @Test
-    void variables_count_too() {
+    void variablesCountToo() {
         withVariables(Map.of("CONCORD_CLIENT_ENDPOINTS", "http://127.0.0.1:1"))
                 .run(context -> assertTrue(context.containsBean("concordClient")));
         assertRefused(
@@ -90,7 +90,7 @@ class ClientModeTest {
     }
 
     @Test
-    void the_links_of_a_kubernetes_service_do_not() {
+    void theLinksOfAKubernetesServiceDoNot() {
         withVariables(
                         Map.of(
                                 "CONCORD_CLIENT_SERVICE_HOST", "127.0.0.1",
@@ -101,7 +101,7 @@ class ClientModeTest {
 
     /// The application may have its own versions of gRPC and protobuf.
     @Test
-    void the_client_has_its_own_libraries() {
+    void theClientHasItsOwnLibraries() {
         assertNotNull(
                 Client.class.getResource("lib/io/grpc/Channel.class"),
                 "the starter must depend on concord-client-all");

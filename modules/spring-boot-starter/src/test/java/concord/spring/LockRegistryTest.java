@@ -36,7 +36,7 @@ class LockRegistryTest {
     }
 
     @Test
-    void a_leader_that_lost_its_lock_resigns_and_is_elected_again() throws InterruptedException {
+    void aLeaderThatLostItsLockResignsAndIsElectedAgain() throws InterruptedException {
         BlockingQueue<String> events = new LinkedBlockingQueue<>();
         var initiator =
                 new LockRegistryLeaderInitiator(
@@ -72,7 +72,7 @@ class LockRegistryTest {
     }
 
     @Test
-    void a_lock_is_remembered_exactly_while_it_is_held() {
+    void aLockIsRememberedExactlyWhileItIsHeld() {
         assertTrue(registry.obtain("job").tryLock());
         System.gc();
         assertTrue(registry.obtain("job").tryLock());
@@ -86,7 +86,7 @@ class LockRegistryTest {
     }
 
     @Test
-    void a_key_with_a_slash_blocks_only_itself_and_is_stored_as_release_0_1_stores_it() {
+    void aKeyWithASlashBlocksOnlyItselfAndIsStoredAsRelease01StoresIt() {
         long lease = store.leases().grant(TTL).id();
         store.put(Put.of("locks/orders/1/%016x".formatted(lease), Value.json("null")).lease(lease));
         assertFalse(registry.obtain("orders/1").tryLock());

@@ -78,7 +78,7 @@ class MetadataTest {
     }
 
     @Test
-    void editors_know_every_property() throws IOException {
+    void editorsKnowEveryProperty() throws IOException {
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(FILE, metadata());
         }

@@ -15,7 +15,7 @@ class QuietRatisTest {
 
     @ParameterizedTest
     @CsvSource({"other=INFO,WARN", QuietRatis.LEVEL + "=INFO,INFO"})
-    void is_a_warning_at_least_unless_the_application_wants_more(String property, String level) {
+    void isAWarningAtLeastUnlessTheApplicationWantsMore(String property, String level) {
         try (var application =
                 new SpringApplicationBuilder(Empty.class)
                         .web(WebApplicationType.NONE)

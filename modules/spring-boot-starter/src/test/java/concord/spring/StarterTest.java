@@ -54,7 +54,7 @@ class StarterTest {
     @TempDir Path directory;
 
     @Test
-    void a_member_lives_in_the_application_and_keeps_what_it_was_given() {
+    void aMemberLivesInTheApplicationAndKeepsWhatItWasGiven() {
         var durable =
                 application.withPropertyValues(
                         "concord.data.dir=" + directory,
@@ -73,7 +73,7 @@ class StarterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data.dri", "locks.tll", "cache.tll"})
-    void a_property_that_is_no_setting_stops_the_start(String name) {
+    void aPropertyThatIsNoSettingStopsTheStart(String name) {
         inMemory.withPropertyValues("concord." + name + "=x")
                 .run(context -> {
                     Throwable cause = requireNonNull(context.getStartupFailure());
@@ -87,7 +87,7 @@ class StarterTest {
     }
 
     @Test
-    void health_and_metrics_tell_of_it() {
+    void healthAndMetricsTellOfIt() {
         inMemory.run(context -> {
             context.getBean(Store.class).put("a", Value.of(1));
             var health = requireNonNull(context.getBean(HealthIndicator.class).health());
@@ -103,7 +103,7 @@ class StarterTest {
     }
 
     @Test
-    void locks_of_spring_integration_are_shared() {
+    void locksOfSpringIntegrationAreShared() {
         inMemory.run(context -> {
             var registry = context.getBean(LockRegistry.class);
             assertEquals(registry.obtain("a"), registry.obtain("a"));
@@ -124,7 +124,7 @@ class StarterTest {
     }
 
     @Test
-    void a_scheduled_task_runs_once() {
+    void aScheduledTaskRunsOnce() {
         inMemory.run(context -> {
             LockProvider provider = context.getBean(LockProvider.class);
             SimpleLock lock = provider.lock(task(Duration.ZERO)).orElseThrow();
@@ -140,7 +140,7 @@ class StarterTest {
     }
 
     @Test
-    void a_cache_is_shared_and_its_entries_end() {
+    void aCacheIsSharedAndItsEntriesEnd() {
         inMemory.run(context -> assertFalse(context.containsBean("concordCacheManager")));
         inMemory.withPropertyValues("concord.cache.ttl=10m")
                 .run(context -> {
@@ -172,7 +172,7 @@ class StarterTest {
     }
 
     @Test
-    void a_cache_shares_nothing_with_the_names_below_it() {
+    void aCacheSharesNothingWithTheNamesBelowIt() {
         try (Concord concord = Concord.inMemory()) {
             var caches = new StoreCacheManager(concord.store(), Duration.ofMinutes(1));
             Cache inner = caches.getCache("prices/eu");

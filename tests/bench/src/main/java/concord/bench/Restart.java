@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Measures how long a member takes to open its data: `Restart STEP DIRECTORY KEYS`. `tests/bench/run
-/// restart` runs each step in a new JVM.
+/// Measures how long a member takes to open its data: `Restart STEP DIRECTORY KEYS`.
+/// `tests/bench/run restart` runs each step in a new JVM.
 final class Restart {
     private static final byte[] VALUE = new byte[100];
     private static final String NEVER = "1024GiB";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class LinesTest {
 
     @Test
-    void a_status_is_the_same_after_its_line() {
+    void aStatusIsTheSameAfterItsLine() {
         try (var concord = Concord.inMemory()) {
             var status = MemberStatus.of(concord.status(), 3);
             assertEquals(status, MemberStatus.parse(status.line()));
@@ -18,7 +18,7 @@ final class LinesTest {
     }
 
     @Test
-    void an_operation_has_a_place() {
+    void anOperationHasAPlace() {
         var operation = Operation.parse("get@follower");
         assertEquals(Operation.Kind.GET, operation.kind());
         assertEquals(Operation.Place.FOLLOWER, operation.place());
@@ -26,7 +26,7 @@ final class LinesTest {
     }
 
     @Test
-    void a_median_is_in_the_middle() {
+    void aMedianIsInTheMiddle() {
         assertEquals(2, Table.median(3, 1, 2));
         assertEquals(2.5, Table.median(4, 1, 2, 3));
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class PulseTest {
 
     @Test
-    void the_next_write_is_one_that_began_later() throws InterruptedException {
+    void theNextWriteIsOneThatBeganLater() throws InterruptedException {
         try (var concord = Concord.inMemory()) {
             var pulse = new Pulse(concord.store(), 3, Duration.ofMillis(1));
             long now = Micros.now();

@@ -25,8 +25,7 @@ final class TrialTest {
         "jraft, async:100, true",
         "jraft, vt:10, true",
     })
-    void what_was_acknowledged_is_there(String target, String load, boolean reopen)
-            throws Exception {
+    void whatWasAcknowledgedIsThere(String target, String load, boolean reopen) throws Exception {
         var result = trial(target, load, reopen).run();
         assertTrue(result.calls() > 0);
         assertEquals(10_000, result.verified());
@@ -35,7 +34,7 @@ final class TrialTest {
     }
 
     @Test
-    void a_target_that_forgets_is_found_out() throws IOException {
+    void aTargetThatForgetsIsFoundOut() throws IOException {
         var trial = trial("map", "async:100", true);
         assertThrows(IllegalStateException.class, trial::run);
         assertTrue(empty(directory));

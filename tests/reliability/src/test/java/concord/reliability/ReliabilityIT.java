@@ -65,7 +65,7 @@ class ReliabilityIT {
     private static final String QUICK = "kill,pause,partition,oneway,clock,disk,all-kill,transfer";
 
     @Test
-    void nothing_is_found_in_a_cluster_under_faults() throws Exception {
+    void nothingIsFoundInAClusterUnderFaults() throws Exception {
         nothingIsFound("--seconds", "10", "--only", QUICK);
     }
 
@@ -85,7 +85,7 @@ class ReliabilityIT {
 
     @Test
     @Tag("long")
-    void what_a_member_shows_after_a_crash_outlives_a_loss_of_power() throws Exception {
+    void whatAMemberShowsAfterACrashOutlivesALossOfPower() throws Exception {
         End end = run("--members", "1", "--seconds", "0");
         assertEquals(0, end.code(), end.said());
         assertTrue(end.said().contains("shown after a crash"), end.said());
@@ -93,19 +93,19 @@ class ReliabilityIT {
 
     @Test
     @Tag("long")
-    void reads_without_a_barrier_are_found() throws Exception {
+    void readsWithoutABarrierAreFound() throws Exception {
         finds("not linearizable: ", "no-barrier");
     }
 
     @Test
     @Tag("long")
-    void expiry_by_the_wall_clock_is_found() throws Exception {
+    void expiryByTheWallClockIsFound() throws Exception {
         finds("ms and was gone after", "wall-clock-expiry");
     }
 
     @Test
     @Tag("long")
-    void syncs_that_do_nothing_are_found() throws Exception {
+    void syncsThatDoNothingAreFound() throws Exception {
         End end = finds("ANOMALY ", "no-fsync");
         // Readers may notice the lost write before its writer does.
         boolean isLost =
@@ -117,13 +117,13 @@ class ReliabilityIT {
 
     @Test
     @Tag("long")
-    void a_lost_lock_that_can_be_locked_again_is_found() throws Exception {
+    void aLostLockThatCanBeLockedAgainIsFound() throws Exception {
         finds("ANOMALY two holders: ", "blind-reentry");
     }
 
     @Test
     @Tag("long")
-    void a_rebuilt_member_that_elects_itself_is_found() throws Exception {
+    void aRebuiltMemberThatElectsItselfIsFound() throws Exception {
         finds("ANOMALY two leaders: ", "early-vote");
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ScheduleTest {
 
     @Test
-    void every_kind_comes_before_any_is_repeated() {
+    void everyKindComesBeforeAnyIsRepeated() {
         Plan plan = Plan.parse(Path.of("."), List.of("--members", "3"));
         Schedule schedule = new Schedule(plan);
         Random random = new Random(1);

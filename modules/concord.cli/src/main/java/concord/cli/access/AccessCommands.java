@@ -1,15 +1,15 @@
 package concord.cli.access;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.keys.EntryFields;
 import concord.cli.keys.Globs;
 import concord.cli.shell.Answer;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
 import concord.cli.shell.UsageException;
-import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.auth.AccessRole;

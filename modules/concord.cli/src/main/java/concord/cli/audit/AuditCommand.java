@@ -1,10 +1,10 @@
 package concord.cli.audit;
 
+import concord.cli.config.Configuration;
+import concord.cli.config.ConfigurationFile;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.HelpOption;
 import concord.cli.shell.Terminal;
-import concord.cli.config.Configuration;
-import concord.cli.config.ConfigurationFile;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;

@@ -1,16 +1,16 @@
 package concord.cli.backup;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.command.Run;
 import concord.cli.command.ServerOptions;
 import concord.cli.shell.Answer;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
-import concord.cli.shell.UsageException;
-import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
+import concord.cli.shell.UsageException;
 import concord.core.Backup;
 import concord.core.Backups;
 import concord.core.ConcordException;

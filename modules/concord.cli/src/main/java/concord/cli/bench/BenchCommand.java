@@ -1,14 +1,14 @@
 package concord.cli.bench;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Progress;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
-import concord.cli.shell.UsageException;
-import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
+import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package concord.cli.cert;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import concord.cli.shell.Answer;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.HelpOption;
-import concord.cli.shell.Terminal;
-import concord.cli.shell.Answer;
 import concord.cli.shell.OutputGoneException;
+import concord.cli.shell.Terminal;
 import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package concord.cli.cluster;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.command.ReachabilityCheck;
@@ -7,11 +8,10 @@ import concord.cli.command.Run;
 import concord.cli.command.ServerOptions;
 import concord.cli.shell.Answer;
 import concord.cli.shell.ElapsedTimeDisplay;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
 import concord.cli.shell.UsageException;
-import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
 import concord.client.Client;
 import concord.core.Cluster;
 import concord.core.ConcordException;

@@ -1,13 +1,13 @@
 package concord.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.HelpOption;
-import concord.cli.shell.Terminal;
 import concord.cli.config.SettingOptions;
 import concord.cli.doctor.DataOwner;
 import concord.cli.log.Log;
 import concord.cli.shell.Answer;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Terminal;
 import concord.cli.shell.UsageException;
 import concord.core.Concord;
 import concord.core.ConcordException;

@@ -1,10 +1,10 @@
 package concord.cli.command;
 
+import concord.cli.config.SettingOptions;
 import concord.cli.shell.Answer;
 import concord.cli.shell.Durations;
 import concord.cli.shell.Shell;
 import concord.cli.shell.UsageException;
-import concord.cli.config.SettingOptions;
 import concord.client.Client;
 import concord.core.Consistency;
 import concord.core.Settings;

@@ -1,10 +1,10 @@
 package concord.cli.command;
 
+import concord.cli.config.SettingOptions;
 import concord.cli.shell.Answer;
-import concord.cli.shell.Shell;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.HelpOption;
-import concord.cli.config.SettingOptions;
+import concord.cli.shell.Shell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package concord.cli.command;
 
 import concord.cli.shell.Answer;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.OutputGoneException;
 import concord.cli.shell.Shell;
-import concord.cli.shell.UsageException;
-import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
+import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

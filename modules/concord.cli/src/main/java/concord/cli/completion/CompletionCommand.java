@@ -1,7 +1,7 @@
 package concord.cli.completion;
 
-import concord.cli.shell.ExitCode;
 import concord.cli.command.Command;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.UsageException;
 import picocli.AutoComplete;

@@ -1,9 +1,9 @@
 package concord.cli.data;
 
-import concord.cli.keys.ValueArgument;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import concord.cli.keys.ValueArgument;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Value;

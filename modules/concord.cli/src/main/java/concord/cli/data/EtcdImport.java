@@ -2,14 +2,14 @@ package concord.cli.data;
 
 import concord.cli.command.Call;
 import concord.cli.command.Command;
-import concord.cli.shell.Progress;
-import concord.cli.shell.UsageException;
-import concord.cli.shell.ExitCode;
 import concord.cli.data.etcd.Copy;
 import concord.cli.data.etcd.Follower;
 import concord.cli.data.etcd.Gateway;
 import concord.cli.data.etcd.Source;
 import concord.cli.data.etcd.Source.Position;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Progress;
+import concord.cli.shell.UsageException;
 import concord.client.Endpoint;
 import concord.core.ConcordException;
 import concord.core.DeleteRange;

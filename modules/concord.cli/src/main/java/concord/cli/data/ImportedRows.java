@@ -1,12 +1,12 @@
 package concord.cli.data;
 
-import concord.cli.shell.Answer;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import concord.cli.shell.Answer;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package concord.cli.doctor;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
-import concord.cli.config.SettingOptions;
-import concord.cli.shell.Answer;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.config.SettingOptions;
+import concord.cli.shell.Answer;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
 import concord.core.Setting;

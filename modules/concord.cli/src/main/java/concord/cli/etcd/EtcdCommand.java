@@ -1,13 +1,13 @@
 package concord.cli.etcd;
 
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.HelpOption;
-import concord.cli.shell.Release;
-import concord.cli.shell.Terminal;
 import concord.cli.config.Configuration;
 import concord.cli.etcd.Translation.Assignment;
 import concord.cli.log.Log;
 import concord.cli.server.Foreground;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Release;
+import concord.cli.shell.Terminal;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;

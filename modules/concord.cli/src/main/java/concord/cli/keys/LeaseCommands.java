@@ -1,13 +1,13 @@
 package concord.cli.keys;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.shell.Answer;
 import concord.cli.shell.Durations;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
-import concord.cli.shell.ExitCode;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Lease;

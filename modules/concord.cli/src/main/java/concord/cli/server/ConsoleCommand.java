@@ -1,11 +1,11 @@
 package concord.cli.server;
 
-import concord.cli.shell.ExitCode;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.command.WebAddress;
+import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.UsageException;
-import concord.cli.command.WebAddress;
 import concord.client.Endpoint;
 import concord.core.ConcordException;
 import concord.core.spi.ConsoleProvider;

@@ -1,9 +1,9 @@
 package concord.cli.server;
 
+import concord.cli.doctor.DataOwner;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Release;
 import concord.cli.shell.Terminal;
-import concord.cli.doctor.DataOwner;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;

@@ -1,9 +1,9 @@
 package concord.cli.server;
 
-import concord.cli.shell.HelpOption;
-import concord.cli.shell.Terminal;
 import concord.cli.config.SettingOptions;
 import concord.cli.log.Log;
+import concord.cli.shell.HelpOption;
+import concord.cli.shell.Terminal;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package concord.cli.audit;
 
-import concord.cli.Main;
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Main;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Value;
@@ -81,7 +81,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void query_shows_the_newest_first_as_a_table() {
+    void queryShowsTheNewestFirstAsATable() {
         assertEquals(ExitCode.OK, audit("query", "--operation", "kv.*"), this::err);
         List<String> lines = out().lines().toList();
         assertTrue(
@@ -93,7 +93,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void query_gives_scripts_the_lines_as_they_are() throws IOException {
+    void queryGivesScriptsTheLinesAsTheyAre() throws IOException {
         assertEquals(
                 ExitCode.OK,
                 audit(
@@ -111,7 +111,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void what_is_not_understood_is_refused() {
+    void whatIsNotUnderstoodIsRefused() {
         assertEquals(ExitCode.USAGE, audit("query", "--from", "yesterday"));
         assertTrue(err().contains("--from is 'yesterday'"), err());
         assertTrue(err().contains("see 'concord audit query --help'"), err());
@@ -127,7 +127,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void verify_tells_where_the_chain_stands_and_what_breaks_it() throws IOException {
+    void verifyTellsWhereTheChainStandsAndWhatBreaksIt() throws IOException {
         assertEquals(ExitCode.OK, audit("verify"), this::err);
         String anchor = out().replaceAll("(?s).*newest line +(\\S+).*", "$1");
         assertTrue(out().startsWith("The audit trail is intact: "), out());
@@ -148,7 +148,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void verify_names_points_that_are_before_the_oldest_line() throws IOException {
+    void verifyNamesPointsThatAreBeforeTheOldestLine() throws IOException {
         Path oldest = file();
         List<String> lines = Files.readAllLines(oldest);
         String early = anchor(lines.get(0));
@@ -175,7 +175,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void export_gives_out_everything_byte_for_byte() throws IOException {
+    void exportGivesOutEverythingByteForByte() throws IOException {
         assertEquals(ExitCode.OK, audit("export", "--file", "copy.jsonl"), this::err);
         assertEquals(-1, Files.mismatch(file(), directory.resolve("copy.jsonl")));
         assertEquals(ExitCode.FAILED, audit("export", "--file", "copy.jsonl"));
@@ -187,7 +187,7 @@ class AuditCommandsTest {
     /// A truncated copy must not be archived unnoticed.
     @Test
     @Tag("system")
-    void output_that_cannot_be_written_is_a_failure() throws IOException {
+    void outputThatCannotBeWrittenIsAFailure() throws IOException {
         try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"))) {
             assertEquals(ExitCode.FAILED, audit(full, "export"));
             assertTrue(err().contains("the exported trail is incomplete"), err());
@@ -197,7 +197,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void stats_counts() {
+    void statsCounts() {
         assertEquals(ExitCode.OK, audit("stats"), this::err);
         assertTrue(out().matches("(?s).*kv.put +2\n.*ok +\\d+\n"), out());
         assertEquals(ExitCode.OK, audit("stats", "-o", "json"));
@@ -205,7 +205,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void a_member_without_a_trail_is_told() {
+    void aMemberWithoutATrailIsTold() {
         Terminal terminal =
                 new Terminal(
                         new PrintStream(out, true, StandardCharsets.UTF_8),

@@ -1,10 +1,10 @@
 package concord.cli.backup;
 
-import concord.cli.Commands;
-import concord.cli.shell.ExitCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
+import concord.cli.shell.ExitCode;
 import concord.core.Settings;
 import concord.core.Value;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void a_backup_is_kept_by_the_server_listed_verified_restored_and_deleted() {
+    void aBackupIsKeptByTheServerListedVerifiedRestoredAndDeleted() {
         try (Commands concord = commands()) {
             concord.member().store().put("a", Value.of(1));
             String made = concord.run("backup", "create").ok();
@@ -56,7 +56,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void a_file_comes_here_and_goes_back_after_a_question() {
+    void aFileComesHereAndGoesBackAfterAQuestion() {
         try (Commands concord = commands()) {
             concord.member().store().put("a", Value.of(1));
             String made = concord.run("backup", "create", "here").ok();
@@ -82,8 +82,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void a_file_that_is_no_backup_is_a_failure_and_a_name_that_is_none_is_refused()
-            throws IOException {
+    void aFileThatIsNoBackupIsAFailureAndANameThatIsNoneIsRefused() throws IOException {
         try (Commands concord = commands()) {
             Files.writeString(directory.resolve("other"), "something else");
             concord.run("backup", "verify", "other").failed();
@@ -104,7 +103,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void a_list_names_the_member_that_answered() {
+    void aListNamesTheMemberThatAnswered() {
         try (Commands concord = commands()) {
             assertEquals(
                     "{\"backups\":[],\"member\":\"n1\"}",

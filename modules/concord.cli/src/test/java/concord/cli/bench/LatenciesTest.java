@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LatenciesTest {
 
     @Test
-    void percentiles_are_as_exact_as_the_buckets() {
+    void percentilesAreAsExactAsTheBuckets() {
         Latencies latencies = new Latencies();
         for (int i = 1; i <= 1000; i++) {
             latencies.record(TimeUnit.MICROSECONDS.toNanos(i));
@@ -23,7 +23,7 @@ class LatenciesTest {
     }
 
     @Test
-    void nothing_takes_no_time_and_errors_count_apart() {
+    void nothingTakesNoTimeAndErrorsCountApart() {
         Latencies latencies = new Latencies();
         latencies.fail();
 
@@ -34,7 +34,7 @@ class LatenciesTest {
     }
 
     @Test
-    void the_shortest_and_the_longest_are_counted() {
+    void theShortestAndTheLongestAreCounted() {
         Latencies latencies = new Latencies();
         latencies.record(-1);
         latencies.record(Long.MAX_VALUE);

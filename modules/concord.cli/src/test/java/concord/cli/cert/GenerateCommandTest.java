@@ -65,7 +65,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void makes_an_authority_and_what_it_has_signed() throws Exception {
+    void makesAnAuthorityAndWhatItHasSigned() throws Exception {
         assertEquals(ExitCode.OK, generate("--host", "db.example.com", "--host=10.0.0.7"));
 
         X509Certificate ca = certificate("certs/ca.pem");
@@ -87,7 +87,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void only_the_owner_reads_keys() throws Exception {
+    void onlyTheOwnerReadsKeys() throws Exception {
         generate("--out", "here");
         for (String name : files("here").keySet()) {
             assertEquals(
@@ -100,7 +100,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void programs_are_told_where_the_files_are() {
+    void programsAreToldWhereTheFilesAre() {
         assertEquals(ExitCode.OK, generate("--out", "here", "-o", "json"));
         assertEquals(
                 "{\"valid_until\":\"TIME\",\"hosts\":[\"localhost\",\"127.0.0.1\",\"::1\"],"
@@ -114,7 +114,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void says_how_the_files_are_used() {
+    void saysHowTheFilesAreUsed() {
         assertEquals(ExitCode.OK, generate("--out", "my certs", "--host", "db"));
         assertEquals(
                 """
@@ -143,7 +143,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void overwrites_nothing_unless_it_is_told_to() throws Exception {
+    void overwritesNothingUnlessItIsToldTo() throws Exception {
         Files.createDirectory(directory.resolve("certs"));
         Files.writeString(directory.resolve("certs/client.pem"), "precious");
 
@@ -162,7 +162,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void one_authority_signs_for_several_members() throws Exception {
+    void oneAuthoritySignsForSeveralMembers() throws Exception {
         assertEquals(ExitCode.OK, generate());
         Map<String, String> before = files("certs");
         out.reset();
@@ -183,7 +183,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void certificates_are_renewed_by_their_authority() throws Exception {
+    void certificatesAreRenewedByTheirAuthority() throws Exception {
         generate("--days", "10");
         Map<String, String> before = files("certs");
 
@@ -202,7 +202,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void another_authority_is_left_alone() throws Exception {
+    void anotherAuthorityIsLeftAlone() throws Exception {
         generate("--out", "one");
         generate("--out", "two");
         Map<String, String> before = files("two");
@@ -217,7 +217,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void more_of_an_authority_that_is_there_is_offered() {
+    void moreOfAnAuthorityThatIsThereIsOffered() {
         generate();
 
         assertEquals(ExitCode.FAILED, generate());
@@ -230,7 +230,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void what_is_no_authority_signs_nothing() throws Exception {
+    void whatIsNoAuthoritySignsNothing() throws Exception {
         assertEquals(ExitCode.FAILED, generate("--ca", "nowhere", "--out", "n2"));
         generate();
         Files.copy(
@@ -255,7 +255,7 @@ class GenerateCommandTest {
         "--days, 3651, --days is 3651",
         "--days, many, Invalid value for option '--days'",
     })
-    void refuses_what_makes_no_sense(String option, String value, String message) {
+    void refusesWhatMakesNoSense(String option, String value, String message) {
         assertEquals(ExitCode.USAGE, generate(option, value));
         assertTrue(
                 err.toString(StandardCharsets.UTF_8).contains(message),
@@ -264,7 +264,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void a_folder_that_cannot_be_made_is_named() throws Exception {
+    void aFolderThatCannotBeMadeIsNamed() throws Exception {
         Files.writeString(directory.resolve("file"), "");
         assertEquals(ExitCode.FAILED, generate("--out", "file/certs"));
         assertTrue(

@@ -1,9 +1,9 @@
 package concord.cli.command;
 
-import concord.cli.Commands;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Settings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ class HostNamesTest {
         "console --print, URL/console",
         "import --from-etcd URL, URL refused kv/range",
     })
-    void a_host_name_may_have_an_underscore(String command, String expected) throws IOException {
+    void aHostNameMayHaveAnUnderscore(String command, String expected) throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 shop_concord\n");
         try (Commands concord = new Commands(directory, Settings.defaults())) {
             String url = concord.address().replace("127.0.0.1", "shop_concord");
@@ -52,7 +52,7 @@ class HostNamesTest {
     }
 
     @Test
-    void a_port_out_of_range_is_named() {
+    void aPortOutOfRangeIsNamed() {
         try (Commands concord = new Commands(directory, Settings.defaults())) {
             Commands.Ended ended = concord.run("get", "a", "--endpoint", "127.0.0.1:70000");
 

@@ -1,11 +1,11 @@
 package concord.cli.completion;
 
-import concord.cli.Main;
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.Terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Main;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -84,7 +84,7 @@ class ZshCompletionTest {
     }
 
     @Test
-    void a_script_that_is_sourced_completes() throws Exception {
+    void aScriptThatIsSourcedCompletes() throws Exception {
         assertEquals("concord cluster", sourced("concord clu"));
         assertEquals("concord cluster transfer", sourced("concord cluster tr"));
         assertEquals("concord put --if-absent", sourced("concord put --if-a"));
@@ -94,7 +94,7 @@ class ZshCompletionTest {
     }
 
     @Test
-    void a_file_of_fpath_completes_at_its_first_use_and_later() throws Exception {
+    void aFileOfFpathCompletesAtItsFirstUseAndLater() throws Exception {
         assertEquals("concord doctor", installed("concord doc"));
         assertEquals(
                 "concord cert generate --out somefile",

@@ -30,7 +30,7 @@ class UnusedSettingsTest {
     }
 
     @Test
-    void a_changed_setting_is_named_until_its_feature_is_on() {
+    void aChangedSettingIsNamedUntilItsFeatureIsOn() {
         assertEquals(List.of(), warningsAfter("audit.reads", "false"));
         assertEquals(
                 List.of("audit.reads has no effect while audit.enabled is false"),
@@ -39,7 +39,7 @@ class UnusedSettingsTest {
     }
 
     @Test
-    void a_setting_of_another_discovery_is_named_without_its_value() {
+    void aSettingOfAnotherDiscoveryIsNamedWithoutItsValue() {
         assertEquals(List.of(), warningsAfter("cluster.discovery", "dns"));
         assertEquals(
                 List.of("cluster.secret has no effect while cluster.discovery is dns"),

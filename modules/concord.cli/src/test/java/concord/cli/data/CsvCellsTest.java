@@ -53,7 +53,7 @@ class CsvCellsTest {
     }
 
     @Test
-    void every_entry_comes_back_as_it_was() throws Exception {
+    void everyEntryComesBackAsItWas() throws Exception {
         comesBack(Key.of(new byte[] {-1, 0}), Value.raw(new byte[] {1, -2}));
         Random random = new Random(8);
         for (int i = 0; i < 3_000; i++) {
@@ -79,13 +79,13 @@ class CsvCellsTest {
                 "1.50|1.50",
                 "{\"a\":1}|{\"a\":1}",
             })
-    void a_cell_is_what_put_takes(String json, String cell) {
+    void aCellIsWhatPutTakes(String json, String cell) {
         assertEquals(cell, CsvCells.of(Value.json(json)));
         assertEquals(Value.json(json), CsvCells.value(cell));
     }
 
     @Test
-    void a_boolean_survives_a_spreadsheet_and_a_string_stays_one() throws Exception {
+    void aBooleanSurvivesASpreadsheetAndAStringStaysOne() throws Exception {
         assertEquals(Value.json("false"), read("key,value\na,FALSE").value());
         assertEquals(Value.json("true"), read("key,value\na,True").value());
         comesBack(Key.of("a"), Value.of("TRUE"));
@@ -100,7 +100,7 @@ class CsvCellsTest {
                 "value,ttl,key,expires_at\n\n007,,a,\n",
                 "sep=;\r\nkey; value\r\na; 007 \r\n",
             })
-    void spreadsheets_write_tables_in_many_ways(String file) throws Exception {
+    void spreadsheetsWriteTablesInManyWays(String file) throws Exception {
         ImportedLine read = read(file);
 
         assertEquals(Key.of("a"), read.key());
@@ -114,7 +114,7 @@ class CsvCellsTest {
                 "key,value#a,1,2|2|the row does not match the header row",
                 "key,value#a,\u00e4|2|is not valid UTF-8",
             })
-    void says_what_is_wrong(String file, long line, String message) throws IOException {
+    void saysWhatIsWrong(String file, long line, String message) throws IOException {
         ImportSource rows =
                 ImportSource.of(
                         new ByteArrayInputStream(

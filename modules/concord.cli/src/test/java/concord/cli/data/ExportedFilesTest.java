@@ -1,9 +1,9 @@
 package concord.cli.data;
 
-import concord.cli.Commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class ExportedFilesTest {
     }
 
     @Test
-    void a_file_keeps_its_mode_and_a_link_its_place() throws IOException {
+    void aFileKeepsItsModeAndALinkItsPlace() throws IOException {
         Path monday = Files.writeString(directory.resolve("monday"), "old");
         var mode = PosixFilePermissions.fromString("rw-r--r--");
         Files.setPosixFilePermissions(monday, mode);
@@ -50,7 +50,7 @@ class ExportedFilesTest {
     }
 
     @Test
-    void a_pipe_is_written_into() throws Exception {
+    void aPipeIsWrittenInto() throws Exception {
         Path pipe = directory.resolve("pipe");
         assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
         var read =

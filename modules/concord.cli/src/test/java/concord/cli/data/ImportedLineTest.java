@@ -1,11 +1,11 @@
 package concord.cli.data;
 
-import concord.cli.keys.EntryFields;
-import concord.cli.shell.Answer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.keys.EntryFields;
+import concord.cli.shell.Answer;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Put;
@@ -43,7 +43,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void a_time_to_live_is_kept_as_others_write_it_too() throws Exception {
+    void aTimeToLiveIsKeptAsOthersWriteItToo() throws Exception {
         Put put = Put.of("k", Value.of(1));
 
         assertEquals(
@@ -53,7 +53,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void what_etcd_and_consul_write_is_decoded() throws Exception {
+    void whatEtcdAndConsulWriteIsDecoded() throws Exception {
         List<Put> expected = List.of(Put.of("db", Value.of("pg")), Put.of("n", Value.json("5")));
 
         assertEquals(
@@ -72,12 +72,12 @@ class ImportedLineTest {
     }
 
     @Test
-    void an_empty_export_of_etcd_has_no_entries() throws Exception {
+    void anEmptyExportOfEtcdHasNoEntries() throws Exception {
         assertEquals(List.of(), puts("{\"header\":{\"revision\":1}}", null));
     }
 
     @Test
-    void an_answer_of_the_http_api_has_its_entries() throws Exception {
+    void anAnswerOfTheHttpApiHasItsEntries() throws Exception {
         assertEquals(
                 List.of(Put.of("a", Value.json("1.50"))),
                 puts(
@@ -87,7 +87,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void the_fields_of_an_object_are_keys_behind_a_prefix() throws Exception {
+    void theFieldsOfAnObjectAreKeysBehindAPrefix() throws Exception {
         assertEquals(
                 List.of(Put.of("app/a", Value.json("1.0")), Put.of("app/b", Value.of("two"))),
                 puts("{\"a\":1.0,\"b\":\"two\"}", "app/"));
@@ -106,7 +106,7 @@ class ImportedLineTest {
                 "{\"a\":[1,{\"b\":\"}\"}],\"c\":100000000000000000000.0}",
                 "[]"
             })
-    void a_value_is_kept_digit_for_digit(String json) throws Exception {
+    void aValueIsKeptDigitForDigit(String json) throws Exception {
         String line =
                 "{\"key\":\"k\",\"value\": " + json + " ,\"revision\":7,\"more\":{\"x\":[1]}}";
 
@@ -117,7 +117,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void what_is_exported_is_imported() throws Exception {
+    void whatIsExportedIsImported() throws Exception {
         Entry entry =
                 new Entry(
                         Key.of(new byte[] {(byte) 0xff, 0}),
@@ -135,7 +135,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void the_longest_raw_value_is_imported() throws Exception {
+    void theLongestRawValueIsImported() throws Exception {
         Value longest = Value.raw(new byte[16 << 20]);
         String line =
                 Answer.object(json -> {
@@ -147,7 +147,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void what_has_expired_is_no_put_and_what_has_a_lease_says_so() throws Exception {
+    void whatHasExpiredIsNoPutAndWhatHasALeaseSaysSo() throws Exception {
         String line =
                 "{\"key\":\"k\",\"value\":1,\"expires_at\":\"2026-11-26T12:00:00Z\",\"lease\":5}";
 
@@ -173,7 +173,7 @@ class ImportedLineTest {
                 "{\"key\":\"k\",\"value\":1,\"expires_at\":\"soon\"}|",
                 "{\"key\":\"k\",\"value\":1} {}|something follows",
             })
-    void a_wrong_line_says_why(String line, @Nullable String why) {
+    void aWrongLineSaysWhy(String line, @Nullable String why) {
         var wrong = assertThrows(ImportedLine.WrongException.class, () -> parse(line));
 
         String said = String.valueOf(wrong.getMessage());
@@ -182,7 +182,7 @@ class ImportedLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2026-11-26 12:00:00Z", "2026-11-26T13:00:00+0100"})
-    void an_expiry_may_have_a_space_or_a_compact_offset(String time) throws Exception {
+    void anExpiryMayHaveASpaceOrACompactOffset(String time) throws Exception {
         String line = "{\"key\":\"k\",\"value\":1,\"expires_at\":\"" + time + "\"}";
 
         assertEquals(Optional.of(NOW), parse(line).expiresAt());

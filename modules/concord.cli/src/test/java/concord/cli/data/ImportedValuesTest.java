@@ -30,7 +30,7 @@ class ImportedValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
-    void a_line_each(String end) throws Exception {
+    void aLineEach(String end) throws Exception {
         assertEquals(
                 List.of("1 {\"a\":\"}\\\"\"}", "3 {\"b\":[{}]}", "4 {\"c\":", "5 {\"d\":4} x"),
                 values(
@@ -44,7 +44,7 @@ class ImportedValuesTest {
     }
 
     @Test
-    void over_several_lines_or_in_an_array() throws Exception {
+    void overSeveralLinesOrInAnArray() throws Exception {
         List<String> expected = List.of("1 {\n \"a\":1\n}", "4 {\"b\":2}");
 
         assertEquals(expected, values("{\n \"a\":1\n}\n{\"b\":2}\n"));
@@ -56,13 +56,13 @@ class ImportedValuesTest {
     }
 
     @Test
-    void what_follows_on_the_first_line_belongs_to_it() throws Exception {
+    void whatFollowsOnTheFirstLineBelongsToIt() throws Exception {
         assertEquals(List.of("1 {\"a\":1} {\"b\":2}"), values("{\"a\":1} {\"b\":2}\n"));
         assertEquals(List.of("1 nonsense", "2 {}"), values("nonsense\n{}"));
     }
 
     @Test
-    void compressed_by_gzip() throws Exception {
+    void compressedByGzip() throws Exception {
         var file = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(file)) {
             gzip.write("{\"a\":1}\n{\"b\":2}\n".getBytes(StandardCharsets.UTF_8));

@@ -1,10 +1,10 @@
 package concord.cli.data;
 
-import concord.cli.Commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Concord;
 import concord.core.Entry;
 import concord.core.Settings;
@@ -64,7 +64,7 @@ class InputFormsTest {
                 "{\"kvs\":[{\"key\":\"ZGI=\",\"mod_revision\":2,\"value\":\"cGc=\"}]}|an etcd export",
                 "{\"db\":\"pg\"}|a plain object",
             })
-    void a_prefix_is_prepended_in_every_form(String file, String form) {
+    void aPrefixIsPrependedInEveryForm(String file, String form) {
         String said = concord.typing(file).run("import", "-", "--prefix", "app/").warned();
 
         assertEquals(form, said.replaceFirst("concord: standard input was read as (.*): .*", "$1"));
@@ -73,7 +73,7 @@ class InputFormsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"data\":{\"dir\":1}}", "{\"data\":1,\"kvs\":2}", "{\"header\":1}"})
-    void a_plain_object_may_have_the_field_names_of_a_response(String object) {
+    void aPlainObjectMayHaveTheFieldNamesOfAResponse(String object) {
         assertSays(
                 "a plain object",
                 concord.typing(object).run("import", "-", "--prefix", "").warned());
@@ -81,7 +81,7 @@ class InputFormsTest {
     }
 
     @Test
-    void an_entry_without_a_key_is_not_taken_for_a_plain_object() {
+    void anEntryWithoutAKeyIsNotTakenForAPlainObject() {
         concord.typing("{\"key\":\"a\",\"value\":1}\n{\"value\":2}");
 
         assertSays("line 2", concord.run("import", "-", "--prefix", "p/").failed());
@@ -90,7 +90,7 @@ class InputFormsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{\"a\\\"b\":[null],\"key\":\"k\",\"value\":1.50}"})
-    void a_plain_object_survives_a_round_trip(String object) throws IOException {
+    void aPlainObjectSurvivesARoundTrip(String object) throws IOException {
         concord.typing(object).run("import", "-", "--object", "--prefix", "é/").ok();
         concord.run("export", "o.json", "--object", "--prefix", "é/").ok();
 
@@ -98,7 +98,7 @@ class InputFormsTest {
     }
 
     @Test
-    void raw_bytes_are_not_exported_as_a_plain_object() {
+    void rawBytesAreNotExportedAsAPlainObject() {
         concord.member().store().put("a", Value.raw(new byte[] {1}));
 
         assertSays("raw bytes of 'a'", concord.run("export", "o.json", "--object").failed());
@@ -111,7 +111,7 @@ class InputFormsTest {
                 "{'header':{'revision':5000},'kvs':[{'key':'YQ==','mod_revision':2,'value':'MQ=='}]}",
                 "{'key':'YQ==','mod_revision':'5000','value':'MQ=='}"
             })
-    void keys_of_etcd_get_revisions_above_those_of_etcd(String file) {
+    void keysOfEtcdGetRevisionsAboveThoseOfEtcd(String file) {
         concord.typing(file.replace('\'', '"')).run("import", "-", "--raw", "--dry-run").ok();
         assertEquals(0, concord.member().status().revision());
 
@@ -120,12 +120,12 @@ class InputFormsTest {
     }
 
     @Test
-    void an_empty_file_is_named() {
+    void anEmptyFileIsNamed() {
         assertSays("standard input is empty", concord.typing("").run("import", "-").warned());
     }
 
     @Test
-    void a_dry_run_writes_nothing() {
+    void aDryRunWritesNothing() {
         concord.typing("{\"key\":\"a\",\"value\":1}\n".repeat(150));
 
         assertEquals("150 would be imported", concord.run("import", "-", "--dry-run").ok());
@@ -133,14 +133,14 @@ class InputFormsTest {
     }
 
     @Test
-    void unknown_fields_are_named() {
+    void unknownFieldsAreNamed() {
         concord.typing("{\"key\":\"a\",\"value\":1,\"TTL\":5,\"expires\":9,\"version\":1}");
 
         assertSays("ignored the fields TTL, expires; an", concord.run("import", "-").warned());
     }
 
     @Test
-    void a_wrong_timestamp_is_shown_the_right_form() {
+    void aWrongTimestampIsShownTheRightForm() {
         concord.typing("key,value,expires_at\na,1,2099-01-01 00:00:00");
 
         assertSays(
@@ -149,7 +149,7 @@ class InputFormsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
-    void a_ttl_follows_the_clock_of_the_server(int hours) {
+    void aTtlFollowsTheClockOfTheServer(int hours) {
         ManualClock clock = new ManualClock(Instant.now().plus(Duration.ofHours(hours)));
         try (Commands skewed =
                 new Commands(
@@ -167,7 +167,7 @@ class InputFormsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void a_file_may_begin_with_a_byte_order_mark(Charset charset) throws IOException {
+    void aFileMayBeginWithAByteOrderMark(Charset charset) throws IOException {
         Path file = directory.resolve("f");
         Files.writeString(file, "\ufeff[1]", charset);
         concord.run("put", "a", "--file", "f").ok();
@@ -183,7 +183,7 @@ class InputFormsTest {
     }
 
     @Test
-    void a_token_is_stripped_in_a_file_and_in_a_variable() throws IOException {
+    void aTokenIsStrippedInAFileAndInAVariable() throws IOException {
         Settings settings = Settings.builder().set(Settings.AUTH_ENABLED, true).build();
         try (Commands guarded = new Commands(directory, settings)) {
             String token =

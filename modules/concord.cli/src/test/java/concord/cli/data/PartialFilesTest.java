@@ -1,10 +1,10 @@
 package concord.cli.data;
 
-import concord.cli.Commands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Settings;
 import concord.core.Value;
 import java.io.ByteArrayOutputStream;
@@ -75,7 +75,7 @@ class PartialFilesTest {
                 "{'header':{'revision':3},'count':2}|is missing",
                 "{'data':{'entries':[{'key':'a','value':1}],'next_cursor':'YQ'}}|is missing",
             })
-    void an_incomplete_export_is_imported_only_on_request(String file, String why) {
+    void anIncompleteExportIsImportedOnlyOnRequest(String file, String why) {
         assertRefused(why, typing(file).run("import", "-", "--prefix", ""));
         assertRefused(why, typing(file).run("import", "-", "--raw"));
         typing(file).run("import", "-", "--partial").warned();
@@ -89,12 +89,12 @@ class PartialFilesTest {
                 "[",
                 "key,value,ttl\\na,1,\\nb,the first ha",
             })
-    void a_file_that_is_cut_off_changes_nothing(String file) {
+    void aFileThatIsCutOffChangesNothing(String file) {
         assertRefused("cut off", typing(file).run("import", "-"));
     }
 
     @Test
-    void a_wrong_end_is_found_before_the_first_batch_is_written() throws IOException {
+    void aWrongEndIsFoundBeforeTheFirstBatchIsWritten() throws IOException {
         String lines = "{\"key\":\"a\",\"value\":1}\n".repeat(500);
         Files.writeString(directory.resolve("f"), lines + "{\"key\":\"a\",\"val");
         assertRefused("line 501", concord.run("import", "f"));
@@ -117,12 +117,12 @@ class PartialFilesTest {
                 "key,value,ttl\\na,1\\nb,2\\n",
                 "key,value,expires_at,encoding,key_encoding\\na,,,,\\nb,,,,",
             })
-    void all_pages_and_some_empty_values_are_a_whole_file(String file) {
+    void allPagesAndSomeEmptyValuesAreAWholeFile(String file) {
         assertEquals("2 imported", typing(file).run("import", "-").out().strip());
     }
 
     @Test
-    void raw_decodes_base64_or_says_that_it_had_no_effect() {
+    void rawDecodesBase64OrSaysThatItHadNoEffect() {
         String said = typing("[{'key':'a','value':'aGk='}]").run("import", "-").warned();
         assertTrue(said.contains("look like base64"), said);
 
@@ -138,7 +138,7 @@ class PartialFilesTest {
 
     @ParameterizedTest
     @CsvSource({"fffe4100, false", "feff0041, false", "efbbbf61, true", "31003200, true"})
-    void a_value_is_decoded_as_utf8_only(String hex, boolean isText) {
+    void aValueIsDecodedAsUtf8Only(String hex, boolean isText) {
         byte[] bytes = HexFormat.of().parseHex(hex);
         typing("{'kvs':[" + A.replace("bmV3", Base64.getEncoder().encodeToString(bytes)) + "]}");
         concord.run("import", "-").warned();

@@ -33,7 +33,7 @@ class RoundTripTest {
     private final Random random = new Random(SEED);
 
     @Test
-    void an_exported_entry_is_imported() throws Exception {
+    void anExportedEntryIsImported() throws Exception {
         var options = new ImportedLine.Options(Optional.empty(), false, false);
         for (int i = 0; i < ROUNDS; i++) {
             Entry entry = entry();
@@ -58,7 +58,7 @@ class RoundTripTest {
     }
 
     @Test
-    void a_query_is_parsed_as_it_was_written() {
+    void aQueryIsParsedAsItWasWritten() {
         for (int i = 0; i < ROUNDS; i++) {
             Query query = query();
             assertEquals(query, Query.parse(query.toJson()), "seed " + SEED);

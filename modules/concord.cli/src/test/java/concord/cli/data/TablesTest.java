@@ -1,9 +1,9 @@
 package concord.cli.data;
 
-import concord.cli.Commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Settings;
 import concord.core.Value;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class TablesTest {
     }
 
     @Test
-    void are_exported_and_imported() {
+    void areExportedAndImported() {
         concord.run("put", "prices/tea", "3.50").ok();
         concord.run("put", "prices/note", "=SUM(A1)").ok();
 
@@ -56,7 +56,7 @@ class TablesTest {
     }
 
     @Test
-    void need_the_names_of_their_columns() throws IOException {
+    void needTheNamesOfTheirColumns() throws IOException {
         Files.writeString(directory.resolve("t.CSV"), "a;1\nb;2\n");
 
         String said = concord.run("import", "t.CSV").failed();
@@ -65,7 +65,7 @@ class TablesTest {
     }
 
     @Test
-    void may_have_more_columns_which_are_left_out() throws IOException {
+    void mayHaveMoreColumnsWhichAreLeftOut() throws IOException {
         Files.writeString(directory.resolve("t.csv"), "key,note,value\na,first,1\n");
 
         Commands.Ended ended = concord.run("import", "t.csv");
@@ -76,7 +76,7 @@ class TablesTest {
     }
 
     @Test
-    void name_the_line_that_is_wrong_and_change_nothing() {
+    void nameTheLineThatIsWrongAndChangeNothing() {
         String table = "key,value\na,1\nb,2,3\n";
         String said =
                 concord.typing(table.getBytes(StandardCharsets.UTF_8)).run("import", "-").failed();
@@ -87,7 +87,7 @@ class TablesTest {
     }
 
     @Test
-    void name_the_line_of_a_wrong_cell() {
+    void nameTheLineOfAWrongCell() {
         for (String before : List.of("", "a,1,\n", "a,\"x\ny\",\n\n")) {
             String said =
                     concord.typing("key,value,ttl\n" + before + "b,2,soon\n")

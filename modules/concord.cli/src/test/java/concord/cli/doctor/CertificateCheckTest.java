@@ -58,7 +58,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void what_fits_is_fine() {
+    void whatFitsIsFine() {
         assertEquals(
                 Optional.of(
                         Finding.ok(
@@ -68,7 +68,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void nothing_set_is_nothing_to_say() {
+    void nothingSetIsNothingToSay() {
         assertEquals(
                 Optional.empty(),
                 new CertificateCheck(NOW)
@@ -80,7 +80,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void a_key_without_its_certificate_is_told() {
+    void aKeyWithoutItsCertificateIsTold() {
         Finding finding =
                 new CertificateCheck(NOW)
                         .ofServer(
@@ -99,7 +99,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void the_key_of_another_is_told() {
+    void theKeyOfAnotherIsTold() {
         Finding finding = member(NOW, "n2.key", "10.0.0.1").orElseThrow();
 
         assertEquals(Finding.State.FAILED, finding.state());
@@ -109,7 +109,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void a_missing_file_is_told() {
+    void aMissingFileIsTold() {
         Finding finding = member(NOW, "n3.key", "10.0.0.1").orElseThrow();
 
         assertEquals(Finding.State.FAILED, finding.state());
@@ -118,7 +118,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void what_has_expired_fails_and_what_will_soon_is_a_warning() {
+    void whatHasExpiredFailsAndWhatWillSoonIsAWarning() {
         assertEquals(
                 Finding.State.FAILED,
                 member(UNTIL.plusSeconds(1), "n1.key", "10.0.0.1").orElseThrow().state());
@@ -128,7 +128,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void members_refuse_hosts_that_are_not_covered_and_clients_may() {
+    void membersRefuseHostsThatAreNotCoveredAndClientsMay() {
         Finding member = member(NOW, "n1.key", "10.0.0.2").orElseThrow();
         assertEquals(Finding.State.FAILED, member.state());
         assertEquals("the certificate is for n1.test, 10.0.0.1, not for 10.0.0.2", member.found());

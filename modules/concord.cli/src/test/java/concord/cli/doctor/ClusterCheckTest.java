@@ -52,7 +52,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void a_cluster_that_is_well() {
+    void aClusterThatIsWell() {
         assertEquals(
                 Map.of(
                         "server", Finding.ok("server", "n1 at http://n1:4000, follower"),
@@ -68,7 +68,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void a_member_that_is_silent_takes_the_margin() {
+    void aMemberThatIsSilentTakesTheMargin() {
         assertEquals(
                 Finding.warning(
                         "quorum",
@@ -78,7 +78,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void a_majority_that_is_silent_fails() {
+    void aMajorityThatIsSilentFails() {
         assertEquals(
                 Finding.failed(
                         "quorum",
@@ -88,19 +88,19 @@ class ClusterCheckTest {
     }
 
     @Test
-    void who_is_far_behind_is_told() {
+    void whoIsFarBehindIsTold() {
         assertEquals(Finding.State.WARNING, of("lag", n1(MEMBERS.formatted("1001", "0"))).state());
     }
 
     @Test
-    void no_leader_fails() {
+    void noLeaderFails() {
         assertEquals(
                 Finding.State.FAILED,
                 of("leader", answered("n2", 0, "null", "0.1.0", "null")).state());
     }
 
     @Test
-    void versions_and_clocks_are_compared() {
+    void versionsAndClocksAreCompared() {
         ProbeResult n1 = n1(MEMBERS.formatted("0", "0"));
         ProbeResult n2 = answered("n2", -600, "\"n1\"", "0.2.0", "null");
 
@@ -116,7 +116,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void who_does_not_tell_is_asked_for_a_token() {
+    void whoDoesNotTellIsAskedForAToken() {
         ProbeResult closed =
                 new ProbeResult(
                         "http://n1:4000",

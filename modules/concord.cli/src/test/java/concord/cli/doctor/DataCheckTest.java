@@ -31,7 +31,7 @@ class DataCheckTest {
     }
 
     @Test
-    void a_directory_that_is_not_there_yet_is_not_made() throws IOException {
+    void aDirectoryThatIsNotThereYetIsNotMade() throws IOException {
         Path data = directory.resolve("a/b");
 
         assertEquals(
@@ -41,7 +41,7 @@ class DataCheckTest {
     }
 
     @Test
-    void a_directory_that_is_there_can_be_written() throws IOException {
+    void aDirectoryThatIsThereCanBeWritten() throws IOException {
         assertEquals(
                 List.of(
                         Finding.ok("data.dir", directory + " is writable"),
@@ -50,7 +50,7 @@ class DataCheckTest {
     }
 
     @Test
-    void a_directory_of_another_member_is_told() throws IOException {
+    void aDirectoryOfAnotherMemberIsTold() throws IOException {
         Path format = directory.resolve("format");
         Files.writeString(format, "cluster.name=concord\nformat=1\nnode.id=n1\n");
         assertEquals(Finding.State.OK, of(directory).getFirst().state());
@@ -65,7 +65,7 @@ class DataCheckTest {
     }
 
     @Test
-    void a_file_is_no_directory() throws IOException {
+    void aFileIsNoDirectory() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
 
         Finding finding = of(file.resolve("data")).getFirst();
@@ -75,7 +75,7 @@ class DataCheckTest {
     }
 
     @Test
-    void a_lock_that_is_held_names_the_process() throws IOException {
+    void aLockThatIsHeldNamesTheProcess() throws IOException {
         Path file = directory.resolve("lock");
         Files.writeString(file, "4711");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
@@ -90,7 +90,7 @@ class DataCheckTest {
     }
 
     @Test
-    void too_little_room_is_told() throws IOException {
+    void tooLittleRoomIsTold() throws IOException {
         assertEquals(Finding.State.FAILED, of(directory, Long.MAX_VALUE, 1).get(2).state());
         Finding soon = of(directory, 1, Long.MAX_VALUE / 4).get(2);
         assertEquals(Finding.State.WARNING, soon.state());
@@ -98,7 +98,7 @@ class DataCheckTest {
     }
 
     @Test
-    void the_disk_is_measured_and_nothing_stays() throws IOException {
+    void theDiskIsMeasuredAndNothingStays() throws IOException {
         Finding finding = DiskCheck.in(directory);
 
         assertTrue(finding.state() != Finding.State.FAILED, finding::found);
@@ -109,7 +109,7 @@ class DataCheckTest {
     }
 
     @Test
-    void a_disk_is_slow_by_its_slowest_appends() {
+    void aDiskIsSlowByItsSlowestAppends() {
         assertEquals(Finding.State.OK, DiskCheck.of(1, 2, 9.9).state());
         assertEquals(Finding.State.WARNING, DiskCheck.of(1, 1, 1, 10.1).state());
         assertEquals(
@@ -119,7 +119,7 @@ class DataCheckTest {
     }
 
     @Test
-    void where_nothing_can_be_written_nothing_is_measured() {
+    void whereNothingCanBeWrittenNothingIsMeasured() {
         assertEquals(Finding.State.FAILED, DiskCheck.in(directory.resolve("none")).state());
     }
 }

@@ -22,14 +22,14 @@ class DataOwnerTest {
     }
 
     @Test
-    void ones_own_data_are_no_strangers() throws IOException {
+    void onesOwnDataAreNoStrangers() throws IOException {
         assertEquals(Optional.empty(), DataOwner.stranger(directory));
         Files.createFile(directory.resolve("format"));
         assertEquals(Optional.empty(), DataOwner.stranger(directory));
     }
 
     @Test
-    void data_of_another_user_name_him() throws IOException {
+    void dataOfAnotherUserNameHim() throws IOException {
         String owner = Files.getOwner(directory).getName();
 
         assertEquals(Optional.of(owner), DataOwner.stranger(directory, somebodyElse()));
@@ -38,7 +38,7 @@ class DataOwnerTest {
     }
 
     @Test
-    void a_file_that_is_closed_to_the_member_is_named() throws IOException {
+    void aFileThatIsClosedToTheMemberIsNamed() throws IOException {
         Path log = Files.createDirectories(directory.resolve("raft/group/current"));
         Path file = Files.createFile(log.resolve("log_inprogress_0"));
         String owner = Files.getOwner(file).getName();
@@ -50,7 +50,7 @@ class DataOwnerTest {
     }
 
     @Test
-    void what_is_not_there_is_nobodys() throws IOException {
+    void whatIsNotThereIsNobodys() throws IOException {
         assertEquals(Optional.empty(), DataOwner.stranger(directory.resolve("absent")));
     }
 }

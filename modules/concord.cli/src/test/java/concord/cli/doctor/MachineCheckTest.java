@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MachineCheckTest {
 
     @Test
-    void the_version_is_told_first() {
+    void theVersionIsToldFirst() {
         Finding version = new MachineCheck(1).findings().getFirst();
 
         assertEquals("version", version.check());
@@ -16,7 +16,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void a_connection_is_a_file() {
+    void aConnectionIsAFile() {
         MachineCheck check = new MachineCheck(10_000);
 
         assertEquals(Finding.ok("open files", "65536 at most"), check.ofOpenFiles(65_536));
@@ -25,7 +25,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void memory_is_for_entries() {
+    void memoryIsForEntries() {
         assertEquals(
                 "4.0 GiB, half of it for the heap: about 3,702,558 small entries",
                 MachineCheck.ofMemory(4L << 30).found());

@@ -37,7 +37,7 @@ class PortCheckTest {
     }
 
     @Test
-    void a_port_that_is_free() throws IOException {
+    void aPortThatIsFree() throws IOException {
         taken.close();
 
         assertEquals(
@@ -45,7 +45,7 @@ class PortCheckTest {
     }
 
     @Test
-    void a_port_that_a_stranger_has_is_said_with_his_name() {
+    void aPortThatAStrangerHasIsSaidWithHisName() {
         Finding finding = check(FREE, true).finding(() -> false);
 
         assertEquals(Finding.State.FAILED, finding.state());
@@ -54,7 +54,7 @@ class PortCheckTest {
     }
 
     @Test
-    void a_port_that_the_member_of_the_directory_has_is_fine() {
+    void aPortThatTheMemberOfTheDirectoryHasIsFine() {
         DataLock own = new DataLock(DataLock.State.HELD, OptionalLong.of(self));
 
         assertEquals(
@@ -65,7 +65,7 @@ class PortCheckTest {
     }
 
     @Test
-    void a_port_that_another_member_has_is_a_warning_unless_it_may_be_this_one() {
+    void aPortThatAnotherMemberHasIsAWarningUnlessItMayBeThisOne() {
         DataLock other = new DataLock(DataLock.State.HELD, OptionalLong.of(self + 1));
 
         assertEquals(Finding.State.FAILED, check(other, true).finding(() -> false).state());
@@ -75,7 +75,7 @@ class PortCheckTest {
     }
 
     @Test
-    void hosts_that_are_not_ours_are_told() {
+    void hostsThatAreNotOursAreTold() {
         Finding unknown =
                 new PortCheck(FREE, "raft.port", "no.such.host.invalid", 7000, true)
                         .finding(() -> false);
@@ -88,7 +88,7 @@ class PortCheckTest {
     }
 
     @Test
-    void any_free_port_is_fine() {
+    void anyFreePortIsFine() {
         assertEquals(
                 Finding.ok("http.port", "any free port"),
                 new PortCheck(FREE, "http.port", HOST, 0, true).finding(() -> false));

@@ -91,7 +91,7 @@ class ServerProbeTest {
     }
 
     @Test
-    void the_status_and_the_clock_are_asked() throws IOException {
+    void theStatusAndTheClockAreAsked() throws IOException {
         answer(200, "{\"data\":{\"node\":\"n7\"}}");
 
         ProbeResult answered = probe.ask(endpoint());
@@ -103,14 +103,14 @@ class ServerProbeTest {
     }
 
     @Test
-    void a_refusal_is_told() throws IOException {
+    void aRefusalIsTold() throws IOException {
         answer(401, "{\"error\":{\"message\":\"no token\"}}");
 
         assertEquals("no token", probe.ask(endpoint()).refusal());
     }
 
     @Test
-    void what_is_no_server_of_ours_is_told() throws IOException {
+    void whatIsNoServerOfOursIsTold() throws IOException {
         Thread.ofVirtual()
                 .start(() -> {
                     try (Socket socket = listener.accept()) {
@@ -128,7 +128,7 @@ class ServerProbeTest {
     }
 
     @Test
-    void nobody_is_no_member() throws IOException {
+    void nobodyIsNoMember() throws IOException {
         listener.close();
 
         assertFalse(probe.isMember(endpoint()));

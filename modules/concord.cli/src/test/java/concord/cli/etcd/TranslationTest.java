@@ -88,7 +88,7 @@ class TranslationTest {
                     --auth-token jwt,sign-method=RS256,ttl=2s | etcd.token-ttl=2000ms
                     --force-new-cluster=F --proxy off --discovery= | node.id=default
                     """)
-    void flags_become_settings(String line, String settings) {
+    void flagsBecomeSettings(String line, String settings) {
         translate(line, Map.of()).assertHas(settings);
     }
 
@@ -114,12 +114,12 @@ class TranslationTest {
                     --force-new-cluster | concord cluster recover
                     --discovery-srv example.com | --initial-cluster
                     """)
-    void invalid_and_unsafe_flags_are_refused(String line, String message) {
+    void invalidAndUnsafeFlagsAreRefused(String line, String message) {
         assertRefused(translate(line, Map.of()).flags(), message);
     }
 
     @Test
-    void kubeadm_gets_mutual_tls_on_both_ports() {
+    void kubeadmGetsMutualTlsOnBothPorts() {
         Translated kubeadm = translate(KUBEADM, Map.of());
         kubeadm.assertHas(
                 """
@@ -133,7 +133,7 @@ class TranslationTest {
     }
 
     @Test
-    void a_single_member_is_standalone_unless_a_variable_lists_the_members() {
+    void aSingleMemberIsStandaloneUnlessAVariableListsTheMembers() {
         String line = KUBEADM + "--initial-cluster=a=https://192.0.2.1:2380";
         assertFalse(translate(line, Map.of()).settings().toString().matches(".*(raft|members).*"));
         translate(line, Map.of("CONCORD_CLUSTER_MEMBERS", "a@192.0.2.1:2380"))
@@ -141,13 +141,13 @@ class TranslationTest {
     }
 
     @Test
-    void a_quota_never_exceeds_the_share_of_the_heap() {
+    void aQuotaNeverExceedsTheShareOfTheHeap() {
         Translated large = translate("--quota-backend-bytes " + (1L << 50), Map.of());
         assertFalse(large.settings().containsKey("limits.store-max-bytes"));
     }
 
     @Test
-    void a_certificate_is_a_login_only_with_client_cert_auth() {
+    void aCertificateIsALoginOnlyWithClientCertAuth() {
         translate("$TLS --trusted-ca-file ca", Map.of())
                 .assertHas("etcd.tls.client-auth=required etcd.certificate-login=false");
         translate("$TLS --trusted-ca-file ca --client-cert-auth", Map.of())
@@ -155,7 +155,7 @@ class TranslationTest {
     }
 
     @Test
-    void a_quota_that_does_not_apply_is_reported_with_the_real_limit() {
+    void aQuotaThatDoesNotApplyIsReportedWithTheRealLimit() {
         Flags flags = translate("--quota-backend-bytes 8589934592", Map.of()).flags();
         assertTrue(
                 Translation.quotaWarning(flags, 1 << 28)
@@ -166,7 +166,7 @@ class TranslationTest {
     }
 
     @Test
-    void flags_override_variables() {
+    void flagsOverrideVariables() {
         Translated both =
                 translate(
                         "--name a",
@@ -176,7 +176,7 @@ class TranslationTest {
     }
 
     @Test
-    void a_file_replaces_flags_and_variables() throws IOException {
+    void aFileReplacesFlagsAndVariables() throws IOException {
         Path file = directory.resolve("etcd.yml");
         Files.writeString(
                 file,
@@ -202,7 +202,7 @@ class TranslationTest {
     }
 
     @Test
-    void a_member_does_not_start_empty_where_data_is_expected() throws IOException {
+    void aMemberDoesNotStartEmptyWhereDataIsExpected() throws IOException {
         Files.createDirectories(directory.resolve("member/wal"));
         Flags flags = new Flags(List.of("--initial-cluster-state=existing"));
         Refusals.data(flags, directory, true);

@@ -1,10 +1,10 @@
 package concord.cli.keys;
 
-import concord.cli.Commands;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Key;
 import concord.core.Settings;
 import concord.core.Value;
@@ -56,8 +56,7 @@ class KeyCommandsTest {
                 "\"quoted\"|\"quoted\"|quoted",
                 "tür|\"tür\"|tür",
             })
-    void what_is_json_is_put_as_json_and_what_is_not_as_a_text(
-            String argument, String json, String printed) {
+    void whatIsJsonIsPutAsJsonAndWhatIsNotAsAText(String argument, String json, String printed) {
         assertEquals("revision 1", concord.run("put", "k", "--", argument).ok());
 
         assertEquals(Value.json(json), stored("k"));
@@ -69,7 +68,7 @@ class KeyCommandsTest {
             delimiter = '|',
             quoteCharacter = '\0',
             value = {"{\"a\":1", "[1,]", "\"open", "{\"a\":1,\"a\":2}"})
-    void what_looks_like_json_and_is_not_is_refused_and_can_be_put_as_a_text(String argument) {
+    void whatLooksLikeJsonAndIsNotIsRefusedAndCanBePutAsAText(String argument) {
         String refused = concord.run("put", "k", argument).refused();
         assertTrue(refused.startsWith("concord: value is not a JSON value: "), refused);
         assertTrue(refused.contains("use --text"), refused);
@@ -80,14 +79,14 @@ class KeyCommandsTest {
     }
 
     @Test
-    void an_empty_text_is_a_value() {
+    void anEmptyTextIsAValue() {
         concord.run("put", "k", "").ok();
 
         assertEquals(Value.of(""), stored("k"));
     }
 
     @Test
-    void a_value_comes_from_standard_input_or_a_file_whole() throws IOException {
+    void aValueComesFromStandardInputOrAFileWhole() throws IOException {
         byte[] bytes = "grüße\n".getBytes(StandardCharsets.UTF_8);
         concord.typing(bytes).run("put", "typed", "-").ok();
         assertEquals(Value.of("grüße\n"), stored("typed"));
@@ -106,7 +105,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void bytes_that_are_no_text_are_refused_without_raw_and_kept_from_a_screen() {
+    void bytesThatAreNoTextAreRefusedWithoutRawAndKeptFromAScreen() {
         concord.typing(new byte[] {(byte) 0xff});
         assertTrue(concord.run("put", "k", "-").refused().contains("with --raw"));
 
@@ -115,7 +114,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void a_put_needs_one_value() {
+    void aPutNeedsOneValue() {
         assertTrue(concord.run("put", "k").refused().contains("missing value"));
         assertTrue(concord.run("put", "k", "v", "--file", "f").refused().contains("not both"));
         assertTrue(concord.run("put").refused().contains("Missing required parameter"));
@@ -125,7 +124,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void conditions_hold_or_nothing_is_changed() {
+    void conditionsHoldOrNothingIsChanged() {
         concord.run("put", "k", "1", "--if-absent").ok();
         assertEquals(
                 "concord: the condition does not hold for key 'k'; nothing was changed",
@@ -148,7 +147,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void what_was_there_before_is_printed_when_it_is_asked_for() {
+    void whatWasThereBeforeIsPrintedWhenItIsAskedFor() {
         concord.run("put", "k", "old").ok();
 
         assertEquals(
@@ -161,7 +160,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void get_of_an_absent_key_fails_and_json_has_the_code() {
+    void getOfAnAbsentKeyFailsAndJsonHasTheCode() {
         assertEquals("concord: there is no key 'k'", concord.run("get", "k").failed());
         assertEquals(
                 "{\"status\":\"error\",\"error\":{\"code\":\"NOT_FOUND\",\"message\":\"there is no"
@@ -170,7 +169,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void get_reads_the_past_and_as_fresh_as_is_asked_for() {
+    void getReadsThePastAndAsFreshAsIsAskedFor() {
         concord.run("put", "k", "old").ok();
         concord.run("put", "k", "new").ok();
 
@@ -183,7 +182,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void delete_says_whether_there_was_one_and_takes_a_prefix() {
+    void deleteSaysWhetherThereWasOneAndTakesAPrefix() {
         concord.run("put", "a/1", "1").ok();
         concord.run("put", "a/2", "1").ok();
         concord.run("put", "b", "1").ok();
@@ -205,7 +204,7 @@ class KeyCommandsTest {
                 "--if-where=/a = 1",
                 "--previous",
             })
-    void what_asks_for_one_key_deletes_none_of_a_prefix(String option) {
+    void whatAsksForOneKeyDeletesNoneOfAPrefix(String option) {
         concord.run("put", "a/1", "1").ok();
 
         String refused = concord.run("delete", "--prefix", "a/", option).refused();
@@ -215,7 +214,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void touch_sets_how_long_a_key_lives() {
+    void touchSetsHowLongAKeyLives() {
         concord.run("put", "k", "1").ok();
 
         assertEquals("expires in 10m", concord.run("touch", "k", "10m").ok());
@@ -227,7 +226,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void a_put_with_a_time_to_live_or_a_lease_ends() {
+    void aPutWithATimeToLiveOrALeaseEnds() {
         concord.run("put", "k", "1", "--ttl", "10s").ok();
         assertTrue(concord.member().store().get("k").orElseThrow().expiresAt().isPresent());
 
@@ -243,7 +242,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void nobody_at_the_endpoint_is_said_at_once_and_what_to_do() {
+    void nobodyAtTheEndpointIsSaidAtOnceAndWhatToDo() {
         var ended = concord.run("get", "k", "--endpoint", "http://127.0.0.1:1");
 
         assertEquals(
@@ -257,7 +256,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void of_several_endpoints_one_that_answers_is_asked() {
+    void ofSeveralEndpointsOneThatAnswersIsAsked() {
         String endpoint = concord.address();
 
         concord.run("put", "k", "1", "--endpoint", "127.0.0.1:1," + endpoint).ok();
@@ -265,7 +264,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void what_is_surely_meant_otherwise_is_asked_for() throws IOException {
+    void whatIsSurelyMeantOtherwiseIsAskedFor() throws IOException {
         Files.writeString(directory.resolve("settings.json"), "// of the app\n{\"a\": 1}");
         String commented = concord.run("put", "k", "--file", "settings.json").refused();
         assertTrue(commented.contains("JSON has no comments"), commented);

@@ -1,10 +1,10 @@
 package concord.cli.keys;
 
-import concord.cli.shell.UsageException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.shell.UsageException;
 import concord.core.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,14 +32,14 @@ class PredicatesTest {
                 "/s!='done' | !=",
                 "/s >= 'done' | >=",
             })
-    void a_text_is_the_same_however_it_is_quoted(String typed, String sign) {
+    void aTextIsTheSameHoweverItIsQuoted(String typed, String sign) {
         assertEquals(
                 json("{\"field\":\"/s\",\"op\":\"" + sign + "\",\"value\":\"done\"}"),
                 Predicates.parse(typed));
     }
 
     @Test
-    void quotes_count_for_each_operator_and_keep_what_is_between_them() {
+    void quotesCountForEachOperatorAndKeepWhatIsBetweenThem() {
         assertEquals(
                 Predicates.parse("/s starts-with \"a b\""),
                 Predicates.parse("/s starts-with 'a b'"));
@@ -72,7 +72,7 @@ class PredicatesTest {
                 "/s = \"done",
                 "/s = 'a' or 'b'",
             })
-    void a_form_of_another_language_is_refused_and_not_taken_for_a_text(String typed) {
+    void aFormOfAnotherLanguageIsRefusedAndNotTakenForAText(String typed) {
         var refusal = assertThrows(UsageException.class, () -> Predicates.parse(typed));
         assertTrue(String.valueOf(refusal.getMessage()).contains(typed), refusal.getMessage());
     }

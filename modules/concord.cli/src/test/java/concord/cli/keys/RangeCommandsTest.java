@@ -1,9 +1,9 @@
 package concord.cli.keys;
 
-import concord.cli.Commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Commands;
 import concord.core.Key;
 import concord.core.Put;
 import concord.core.Settings;
@@ -53,7 +53,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void list_is_a_table_in_the_order_of_keys() {
+    void listIsATableInTheOrderOfKeys() {
         assertEquals(
                 """
                 KEY    REVISION  VERSION  EXPIRES  VALUE
@@ -72,7 +72,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void list_takes_a_prefix_or_bounds_or_a_revision() {
+    void listTakesAPrefixOrBoundsOrARevision() {
         concord.member().store().delete("u/cy");
 
         assertEquals(List.of("u/ann", "u/bob"), keys("list", "--prefix", "u/"));
@@ -86,7 +86,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void keys_that_are_no_text_and_control_characters_do_no_harm() {
+    void keysThatAreNoTextAndControlCharactersDoNoHarm() {
         Store store = concord.member().store();
         store.put(Key.of(new byte[] {(byte) 0xff, 1}), Value.raw(new byte[] {1, 2}));
         store.put("a\u001b[2J", Value.of("x\u001b"));
@@ -103,7 +103,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void a_long_list_comes_whole() {
+    void aLongListComesWhole() {
         List<Put> puts = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             puts.add(Put.of("many/%04d".formatted(i), Value.of("v".repeat(i))));
@@ -123,7 +123,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void query_takes_predicates_as_people_type_them() {
+    void queryTakesPredicatesAsPeopleTypeThem() {
         assertEquals(List.of("u/ann", "u/cy"), keys("query", "--where", "/age >= 30"));
         assertEquals(
                 List.of("u/ann"), keys("query", "--where", "/age>=30", "--where", "/role = admin"));
@@ -146,7 +146,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void query_takes_keys_and_the_shape_of_the_answer() {
+    void queryTakesKeysAndTheShapeOfTheAnswer() {
         assertEquals(List.of("u/bob"), keys("query", "--suffix", "b", "--prefix", "u/"));
         assertEquals(List.of("u/ann"), keys("query", "--contains", "nn"));
         assertEquals(List.of("u/cy"), keys("query", "--pattern", "^u/..$"));
@@ -157,7 +157,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void query_takes_a_whole_query_as_json() throws IOException {
+    void queryTakesAWholeQueryAsJson() throws IOException {
         String json = "{\"where\":{\"field\":\"/age\",\"op\":\"<\",\"value\":30}}";
         assertTrue(concord.run("query", json).ok().contains("u/bob"));
         concord.typing(json.getBytes(StandardCharsets.UTF_8));
@@ -169,7 +169,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void query_explains_itself_and_deletes() {
+    void queryExplainsItselfAndDeletes() {
         assertEquals(
                 "by scanning every key from u/ to u0",
                 concord.run("query", "--prefix", "u/", "--explain").ok());
@@ -196,7 +196,7 @@ class RangeCommandsTest {
                 "{}",
                 "{\"prefix\":\"\",\"order\":\"desc\"}",
             })
-    void a_query_that_finds_every_key_deletes_none(String all) {
+    void aQueryThatFindsEveryKeyDeletesNone(String all) {
         String refused = concord.run("query", "--delete", all).refused();
 
         assertTrue(refused.contains("every key"), refused);
@@ -204,7 +204,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void a_star_is_explained_where_it_finds_nothing_and_deletes_nothing_by_mistake() {
+    void aStarIsExplainedWhereItFindsNothingAndDeletesNothingByMistake() {
         var listed = concord.run("list", "--prefix", "u/*");
         assertEquals(0, listed.code());
         assertTrue(listed.err().contains("did you mean 'u/'?"), listed.err());
@@ -216,14 +216,14 @@ class RangeCommandsTest {
     }
 
     @Test
-    void a_star_is_explained_in_a_grant() {
+    void aStarIsExplainedInAGrant() {
         String said = concord.run("role", "put", "users", "--grant", "read:u/*").warned();
 
         assertTrue(said.contains("did you mean 'u/'?"), said);
     }
 
     @Test
-    void every_key_is_deleted_only_where_that_is_said() {
+    void everyKeyIsDeletedOnlyWhereThatIsSaid() {
         assertTrue(concord.run("query", "--delete").refused().contains("--all"));
         assertTrue(concord.run("query", "--prefix", "", "--delete").refused().contains("--all"));
         assertEquals("deleted 3", concord.run("query", "--delete", "--all").ok());
@@ -231,7 +231,7 @@ class RangeCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"u:*", "u-*", "u/*/name", "é*"})
-    void a_glob_deletes_nothing(String glob) {
+    void aGlobDeletesNothing(String glob) {
         long keys = concord.member().status().keys();
         String said = concord.run("query", "--pattern", glob, "--delete").refused();
         assertTrue(said.contains("is a regular expression"), said);
@@ -242,7 +242,7 @@ class RangeCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ann.*", "^u/ann*", "ann[0-9]*", "ann\\d*"})
-    void a_regular_expression_with_a_star_deletes(String pattern) {
+    void aRegularExpressionWithAStarDeletes(String pattern) {
         assertEquals("deleted 1", concord.run("query", "--pattern", pattern, "--delete").ok());
     }
 
@@ -257,7 +257,7 @@ class RangeCommandsTest {
                 "delete",
                 "export -"
             })
-    void a_star_in_a_prefix_is_explained(String command) {
+    void aStarInAPrefixIsExplained(String command) {
         String said = concord.run((command + " --prefix u/*").split(" ", -1)).warned();
         assertTrue(said.contains("did you mean 'u/'?"), said);
     }

@@ -36,7 +36,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void an_event_is_an_object_with_the_member() {
+    void anEventIsAnObjectWithTheMember() {
         assertEquals(
                 """
                 {"timestamp":"2026-01-31T12:00:00.500Z","level":"info","logger":"concord","node":"n1",\
@@ -46,7 +46,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void the_term_is_told_as_soon_as_there_is_one() {
+    void theTermIsToldAsSoonAsThereIsOne() {
         lines.term(7);
 
         String line = publish(event(Level.WARNING, "odd"));
@@ -55,7 +55,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void what_is_told_within_a_request_has_its_id_and_its_trace() {
+    void whatIsToldWithinARequestHasItsIdAndItsTrace() {
         String line =
                 new CurrentRequest("a1b2-3", TRACE).during(() -> publish(event(Level.INFO, "x")));
 
@@ -68,7 +68,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void whatever_the_message_is_the_object_stays_on_its_line() {
+    void whateverTheMessageIsTheObjectStaysOnItsLine() {
         LogRecord event = event(Level.SEVERE, "a \"b\" \\ \n\t\u0001 é");
         event.setThrown(new IllegalStateException("why"));
 

@@ -30,21 +30,21 @@ class LinesTest {
     }
 
     @Test
-    void an_event_of_concord_is_a_line_with_time_level_and_message() {
+    void anEventOfConcordIsALineWithTimeLevelAndMessage() {
         assertEquals(
                 "2026-01-31T12:00:00.500Z INFO  Member n1 is open after 812 ms.\n",
                 publish(Level.INFO, "concord", "Member {0} is open after {1} ms.", "n1", 812));
     }
 
     @Test
-    void an_event_of_a_library_names_its_logger() {
+    void anEventOfALibraryNamesItsLogger() {
         assertEquals(
                 "2026-01-31T12:00:00.500Z WARN  org.example.Server: {odd}\n",
                 publish(Level.WARNING, "org.example.Server", "{odd}"));
     }
 
     @Test
-    void a_stack_trace_follows_its_line() {
+    void aStackTraceFollowsItsLine() {
         LogRecord event = new LogRecord(Level.SEVERE, "It broke.");
         event.setLoggerName("concord");
         event.setThrown(new IllegalStateException("why"));

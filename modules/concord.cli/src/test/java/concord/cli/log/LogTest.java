@@ -20,7 +20,7 @@ class LogTest {
     private static final String GRPC = "org.apache.ratis.thirdparty.io.grpc.Context";
 
     @AfterEach
-    void restore_logging() throws IOException {
+    void restoreLogging() throws IOException {
         LogManager.getLogManager().readConfiguration();
     }
 

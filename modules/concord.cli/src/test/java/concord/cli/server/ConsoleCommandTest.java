@@ -1,12 +1,12 @@
 package concord.cli.server;
 
-import concord.cli.Main;
-import concord.cli.shell.ExitCode;
-import concord.cli.shell.Terminal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.cli.Main;
+import concord.cli.shell.ExitCode;
+import concord.cli.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -37,14 +37,14 @@ class ConsoleCommandTest {
         "'https://localhost:1/,https://localhost:2', https://localhost:1/console",
         "https://localhost/tools/concord, https://localhost/tools/concord/console"
     })
-    void prints_the_address(String endpoint, String url) {
+    void printsTheAddress(String endpoint, String url) {
         assertEquals(ExitCode.OK, concord("console", "--print", "--endpoint", endpoint));
         assertEquals(url, output.toString(UTF_8).strip());
     }
 
     @Test
     @Timeout(60)
-    void passes_the_address_to_the_browser() throws Exception {
+    void passesTheAddressToTheBrowser() throws Exception {
         String script = "#!/bin/sh\necho \"$@\" > \"$0.tmp\" && mv \"$0.tmp\" \"$0.url\"\n";
         Path browser = Files.writeString(directory.resolve("browser"), script);
         assertTrue(browser.toFile().setExecutable(true));
@@ -57,13 +57,13 @@ class ConsoleCommandTest {
     }
 
     @Test
-    void explains_a_missing_browser() {
+    void explainsAMissingBrowser() {
         assertEquals(ExitCode.FAILED, concord("console"));
         assertTrue(output.toString(UTF_8).contains("open the address yourself"));
     }
 
     @Test
-    void refuses_other_schemes() {
+    void refusesOtherSchemes() {
         assertEquals(ExitCode.USAGE, concord("console", "--endpoint", "ftp://localhost"));
     }
 }

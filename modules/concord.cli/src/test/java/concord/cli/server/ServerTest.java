@@ -76,7 +76,7 @@ class ServerTest {
     }
 
     @Test
-    void endpoints_start_after_the_store_and_stop_before_it() {
+    void endpointsStartAfterTheStoreAndStopBeforeIt() {
         Server server = server(endpoint("one"), endpoint("two"));
 
         assertEquals(List.of("one", "two"), server.start(Settings.defaults()));
@@ -93,7 +93,7 @@ class ServerTest {
     }
 
     @Test
-    void what_was_open_when_the_start_failed_is_closed_by_a_stop() {
+    void whatWasOpenWhenTheStartFailedIsClosedByAStop() {
         Server server =
                 server(
                         endpoint("one"),
@@ -113,7 +113,7 @@ class ServerTest {
     }
 
     @Test
-    void a_stop_that_takes_too_long_tells_what_was_not_finished() {
+    void aStopThatTakesTooLongTellsWhatWasNotFinished() {
         CountDownLatch released = new CountDownLatch(1);
         Server server = server(new Scripted("slow", () -> {}, () -> await(released)));
         server.start(Settings.defaults());
@@ -125,7 +125,7 @@ class ServerTest {
     }
 
     @Test
-    void a_part_that_fails_to_stop_is_told_and_the_others_stop() {
+    void aPartThatFailsToStopIsToldAndTheOthersStop() {
         Server server =
                 server(
                         endpoint("one"),
@@ -143,7 +143,7 @@ class ServerTest {
     }
 
     @Test
-    void a_second_stop_finds_nothing_to_do() {
+    void aSecondStopFindsNothingToDo() {
         Server server = server(endpoint("one"));
         server.start(Settings.defaults());
         server.stop(LONG);
@@ -152,7 +152,7 @@ class ServerTest {
     }
 
     @Test
-    void a_member_that_stops_by_itself_is_a_failure_of_the_server() {
+    void aMemberThatStopsByItselfIsAFailureOfTheServer() {
         Server server = server();
         server.start(Settings.defaults());
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DurationsTest {
 
     @Test
-    void a_time_has_a_unit_or_is_in_seconds() {
+    void aTimeHasAUnitOrIsInSeconds() {
         assertEquals(Duration.ofMillis(500), Durations.parse("it", "500ms"));
         assertEquals(Duration.ofSeconds(30), Durations.parse("it", "30"));
         assertEquals(Duration.ofMinutes(10), Durations.parse("it", "10m"));
@@ -22,7 +22,7 @@ class DurationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"999999999999999d", "999999999999999", "36501d"})
-    void a_time_beyond_all_use_is_refused(String text) {
+    void aTimeBeyondAllUseIsRefused(String text) {
         var refused = assertThrows(UsageException.class, () -> Durations.parse("--ttl", text));
 
         String said = String.valueOf(refused.getMessage());

@@ -28,7 +28,7 @@ class OutputTest {
     }
 
     @Test
-    void a_full_disk_is_told_and_a_reader_that_has_gone_is_not() {
+    void aFullDiskIsToldAndAReaderThatHasGoneIsNot() {
         assertEquals(
                 "cannot write the output: No space left on device",
                 failure("No space left on device").getMessage());
@@ -36,7 +36,7 @@ class OutputTest {
     }
 
     @Test
-    void what_is_printed_is_written_when_it_is_flushed() {
+    void whatIsPrintedIsWrittenWhenItIsFlushed() {
         var bytes = new ByteArrayOutputStream();
         Output out = new Output(bytes, StandardCharsets.UTF_8);
         out.print("gr\u00fcn");

@@ -43,7 +43,7 @@ class ProgressTest {
     }
 
     @Test
-    void work_that_is_done_at_once_shows_nothing() {
+    void workThatIsDoneAtOnceShowsNothing() {
         try (Progress progress = progress(true, 10)) {
             pass(Duration.ofMillis(99));
             progress.at(10);
@@ -52,7 +52,7 @@ class ProgressTest {
     }
 
     @Test
-    void a_bar_is_as_long_as_what_is_done_and_gone_at_the_end() {
+    void aBarIsAsLongAsWhatIsDoneAndGoneAtTheEnd() {
         Progress progress = progress(true, 200);
         pass(Duration.ofMillis(100));
         progress.at(50);
@@ -62,7 +62,7 @@ class ProgressTest {
     }
 
     @Test
-    void it_is_drawn_ten_times_a_second_at_most() {
+    void itIsDrawnTenTimesASecondAtMost() {
         try (Progress progress = progress(true, 100)) {
             pass(Duration.ofMillis(100));
             progress.at(1);
@@ -77,7 +77,7 @@ class ProgressTest {
     }
 
     @Test
-    void more_than_all_is_all() {
+    void moreThanAllIsAll() {
         try (Progress progress = progress(true, 10)) {
             pass(Duration.ofSeconds(1));
             progress.at(11);
@@ -86,7 +86,7 @@ class ProgressTest {
     }
 
     @Test
-    void where_nobody_knows_how_much_there_is_it_counts() {
+    void whereNobodyKnowsHowMuchThereIsItCounts() {
         try (Progress progress = progress(true, 0)) {
             pass(Duration.ofSeconds(1));
             progress.at(1_234);
@@ -95,7 +95,7 @@ class ProgressTest {
     }
 
     @Test
-    void a_file_or_a_pipe_gets_nothing_of_it() {
+    void aFileOrAPipeGetsNothingOfIt() {
         try (Progress progress = progress(false, 10)) {
             pass(Duration.ofHours(1));
             progress.at(5);
@@ -104,7 +104,7 @@ class ProgressTest {
     }
 
     @Test
-    void seconds_are_counted_until_it_is_over() throws Exception {
+    void secondsAreCountedUntilItIsOver() throws Exception {
         CountDownLatch counted = new CountDownLatch(1);
         PrintStream err =
                 new PrintStream(shown, true, StandardCharsets.UTF_8) {
@@ -124,7 +124,7 @@ class ProgressTest {
     }
 
     @Test
-    void what_is_over_is_over_for_one_who_is_interrupted_too() {
+    void whatIsOverIsOverForOneWhoIsInterruptedToo() {
         Thread.currentThread().interrupt();
         try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal(true), "backup")) {
             assertTrue(Thread.currentThread().isInterrupted());
@@ -133,7 +133,7 @@ class ProgressTest {
     }
 
     @Test
-    void a_script_is_not_told_that_it_waits() {
+    void aScriptIsNotToldThatItWaits() {
         try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal(false), "backup")) {
             assertEquals("", shown());
         }
@@ -141,7 +141,7 @@ class ProgressTest {
     }
 
     @Test
-    void bytes_are_counted_as_they_are_read() throws IOException {
+    void bytesAreCountedAsTheyAreRead() throws IOException {
         long[] told = new long[1];
         var bytes = new ByteArrayInputStream("a\u00e4b".getBytes(StandardCharsets.UTF_8));
         try (CountedInput in = new CountedInput(bytes, count -> told[0] = count)) {

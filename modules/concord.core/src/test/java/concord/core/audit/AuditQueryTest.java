@@ -10,7 +10,7 @@ class AuditQueryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2026-12-18 10:00", "2026-12-18T10:00", "2026-12-18 11:00:00+01:00"})
-    void a_time_is_in_utc_unless_it_has_an_offset(String text) {
+    void aTimeIsInUtcUnlessItHasAnOffset(String text) {
         assertEquals(Instant.parse("2026-12-18T10:00:00Z"), AuditQuery.moment("from", text));
     }
 }

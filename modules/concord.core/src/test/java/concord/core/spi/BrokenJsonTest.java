@@ -22,7 +22,7 @@ class BrokenJsonTest {
                 "{\"a\":NaN}|JSON has no NaN; use a string or null instead",
                 "{\"a\" 1}|was expecting a colon",
             })
-    void names_the_cause(String text, String message) {
+    void namesTheCause(String text, String message) {
         String said =
                 String.valueOf(
                         assertThrows(ConcordException.InvalidRequest.class, () -> Value.json(text))

@@ -18,7 +18,7 @@ class SharedTimerTest {
     }
 
     @Test
-    void every_unanswered_writer_is_released_even_with_more_writers_than_slots() throws Exception {
+    void everyUnansweredWriterIsReleasedEvenWithMoreWritersThanSlots() throws Exception {
         Runnable writer =
                 () -> {
                     for (int i = 0; i < 3; i++) {
@@ -34,7 +34,7 @@ class SharedTimerTest {
     }
 
     @Test
-    void an_interrupt_is_left_for_the_caller() {
+    void anInterruptIsLeftForTheCaller() {
         Thread.currentThread().interrupt();
 
         awaitUnanswered();

@@ -23,33 +23,33 @@ class PacingTest {
     }
 
     @Test
-    void an_idle_processor_costs_microseconds() {
+    void anIdleProcessorCostsMicroseconds() {
         assertEquals(Duration.ofNanos(4_000), delay(1_000, _ -> 1, 0));
     }
 
     @Test
-    void a_busy_processor_delays_the_round_until_its_callers_are_back() {
+    void aBusyProcessorDelaysTheRoundUntilItsCallersAreBack() {
         assertEquals(Duration.ofMillis(5), delay(100, _ -> 1_000, 20));
     }
 
     @Test
-    void a_few_callers_are_never_delayed() {
+    void aFewCallersAreNeverDelayed() {
         assertEquals(Duration.ZERO, delay(7, _ -> 1_000, 0));
     }
 
     @Test
-    void a_large_round_does_not_wait_for_all() {
+    void aLargeRoundDoesNotWaitForAll() {
         assertEquals(Duration.ofMillis(3), delay(10_000, _ -> 1_000, 100));
     }
 
     @Test
-    void callers_that_do_not_return_cost_a_limited_time() {
+    void callersThatDoNotReturnCostALimitedTime() {
         assertEquals(Duration.ofMillis(2), delay(10, _ -> 1_000, 0));
         assertEquals(Duration.ofMillis(20), delay(10_000, _ -> 1_000, 0));
     }
 
     @Test
-    void ignored_yields_do_not_end_the_delay() {
+    void ignoredYieldsDoNotEndTheDelay() {
         assertEquals(Duration.ofMillis(20), delay(1_000, it -> it % 4 == 0 ? 1_000 : 0, 0));
     }
 }

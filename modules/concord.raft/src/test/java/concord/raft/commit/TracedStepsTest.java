@@ -42,7 +42,7 @@ class TracedStepsTest {
     }
 
     @Test
-    void a_write_that_is_sampled_tells_its_steps_in_their_order() {
+    void aWriteThatIsSampledTellsItsStepsInTheirOrder() {
         put("01");
 
         Await.until("all steps", () -> steps.size() >= 3);
@@ -62,7 +62,7 @@ class TracedStepsTest {
     }
 
     @Test
-    void a_write_that_is_not_sampled_tells_nothing() {
+    void aWriteThatIsNotSampledTellsNothing() {
         put("00");
 
         assertEquals(List.of(), steps);

@@ -29,8 +29,7 @@ class DamagedFilesTest {
         "RATIS,formation,21",
         "RATIS,raft-meta.conf,3"
     })
-    void a_flipped_bit_is_harmless_or_named(LogOwner owner, String name, int step)
-            throws IOException {
+    void aFlippedBitIsHarmlessOrNamed(LogOwner owner, String name, int step) throws IOException {
         Durable member = new Durable(directory, owner);
         try (Concord concord = member.open()) {
             concord.store().put("a", Value.of(1));

@@ -27,7 +27,7 @@ class LastSnapshotTest {
 
     /// The log has all of it, so nothing has failed.
     @Test
-    void that_takes_too_long_is_given_up_without_a_word() throws IOException {
+    void thatTakesTooLongIsGivenUpWithoutAWord() throws IOException {
         Queue<Event> events = new ConcurrentLinkedQueue<>();
         Machine machine =
                 (Machine)

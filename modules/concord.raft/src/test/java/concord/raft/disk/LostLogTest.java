@@ -32,7 +32,7 @@ class LostLogTest {
     @TempDir Path directory;
 
     @Test
-    void refuses_to_start() throws IOException {
+    void refusesToStart() throws IOException {
         Durable member = new Durable(directory);
         try (Concord concord = member.open()) {
             concord.store().put("a", Value.of(1));
@@ -44,7 +44,7 @@ class LostLogTest {
     }
 
     @Test
-    void refuses_to_start_without_its_segments() throws IOException {
+    void refusesToStartWithoutItsSegments() throws IOException {
         Durable member = new Durable(directory);
         try (Concord concord = member.open()) {
             concord.store().put("a", Value.of(1));
@@ -56,7 +56,7 @@ class LostLogTest {
 
     /// Ratis would take the group for one that was never formatted, and delete the snapshots.
     @Test
-    void refuses_to_start_without_its_vote_and_keeps_its_snapshots() throws IOException {
+    void refusesToStartWithoutItsVoteAndKeepsItsSnapshots() throws IOException {
         Durable member = new Durable(directory).with(RaftSettings.SNAPSHOT_LOG_BYTES, 1L << 20);
         try (Concord concord = member.open()) {
             Durable.fill(concord.store(), "k", 20, 100_000);
@@ -69,7 +69,7 @@ class LostLogTest {
 
     /// Ratis stores the membership with the first snapshot chunk, as if it had been applied.
     @Test
-    void is_not_what_a_new_member_has_whose_first_snapshot_came_by_half() throws IOException {
+    void isNotWhatANewMemberHasWhoseFirstSnapshotCameByHalf() throws IOException {
         ClusterId cluster = ClusterId.random();
         try (DataDirectory data = DataDirectory.open(directory, "n4", "test")) {
             GroupFiles files = new GroupFiles(data, cluster);
@@ -92,7 +92,7 @@ class LostLogTest {
     /// One of three is down, and the write is on the other two. One of those loses its log, and
     /// meets the one that was down before the other is back.
     @Test
-    void does_not_make_the_others_forget_a_write() throws IOException {
+    void doesNotMakeTheOthersForgetAWrite() throws IOException {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             cluster.awaitLeader().store().put("old", Value.of(1));
             cluster.awaitApplied();

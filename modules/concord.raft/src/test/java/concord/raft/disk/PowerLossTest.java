@@ -40,7 +40,7 @@ class PowerLossTest {
 
     /// The last but one entry has a page of zeros.
     @BeforeEach
-    void lose_a_page() throws IOException {
+    void loseAPage() throws IOException {
         member = new Durable(directory, owner);
         try (Concord concord = member.open()) {
             for (int i = 1; i <= VALUES; i++) {
@@ -66,7 +66,7 @@ class PowerLossTest {
     }
 
     @Test
-    void what_was_not_synced_is_cut() throws IOException {
+    void whatWasNotSyncedIsCut() throws IOException {
         recordSyncedIndex(VALUES - 2);
         try (Concord concord = member.open()) {
             assertEquals(VALUES - 2, concord.status().keys());
@@ -76,13 +76,13 @@ class PowerLossTest {
     }
 
     @Test
-    void what_was_synced_is_damaged() throws IOException {
+    void whatWasSyncedIsDamaged() throws IOException {
         recordSyncedIndex(2 * VALUES);
         assertThrows(ConcordException.OpenFailed.class, member::open);
     }
 
     @Test
-    void nothing_is_cut_where_it_is_not_known() throws IOException {
+    void nothingIsCutWhereItIsNotKnown() throws IOException {
         Files.delete(member.log().resolveSibling("synced"));
         assertThrows(ConcordException.OpenFailed.class, member::open);
     }

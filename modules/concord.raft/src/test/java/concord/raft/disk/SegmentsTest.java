@@ -25,7 +25,7 @@ class SegmentsTest {
     }
 
     @Test
-    void whole_files_that_the_snapshot_has_can_go() throws IOException {
+    void wholeFilesThatTheSnapshotHasCanGo() throws IOException {
         Segments log = log("log_0-9", "log_10-19", "log_20-29", "log_inprogress_30");
         assertEquals(-1, log.purgeIndex(8, 0));
         assertEquals(9, log.purgeIndex(9, 0));
@@ -34,7 +34,7 @@ class SegmentsTest {
     }
 
     @Test
-    void the_newest_stay_for_followers() throws IOException {
+    void theNewestStayForFollowers() throws IOException {
         Segments log = log("log_0-9", "log_10-19", "log_20-29", "log_inprogress_30");
         assertEquals(29, log.purgeIndex(40, BYTES));
         assertEquals(19, log.purgeIndex(40, 2 * BYTES));
@@ -45,7 +45,7 @@ class SegmentsTest {
 
     /// Ratis would refuse a log with a gap.
     @Test
-    void what_a_crash_has_left_before_a_snapshot_goes() throws IOException {
+    void whatACrashHasLeftBeforeASnapshotGoes() throws IOException {
         Segments log = log("log_0-9", "log_41-49", "log_inprogress_50");
         assertEquals(9, log.purgeIndex(40, 3 * BYTES));
         log.delete(9);

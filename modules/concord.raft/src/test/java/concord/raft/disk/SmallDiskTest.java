@@ -35,7 +35,7 @@ class SmallDiskTest {
 
     @ParameterizedTest
     @EnumSource
-    void takes_writes_for_ever_and_starts_again(LogOwner owner) {
+    void takesWritesForEverAndStartsAgain(LogOwner owner) {
         int values = 2_000; // twice what the disk holds
         Durable member =
                 new Durable(mountPoint.resolve("data"), owner)

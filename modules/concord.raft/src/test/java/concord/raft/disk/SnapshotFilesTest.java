@@ -40,7 +40,7 @@ class SnapshotFilesTest {
     }
 
     @BeforeAll
-    static void write_more_than_the_log_keeps() {
+    static void writeMoreThanTheLogKeeps() {
         Durable member = member(original);
         try (Concord concord = member.open()) {
             Durable.await(() -> {
@@ -83,7 +83,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void opens_with_sums_that_cannot_be_read() throws IOException {
+    void opensWithSumsThatCannotBeRead() throws IOException {
         for (Path sum : sums()) {
             Files.writeString(sum, "X" + Files.readString(sum).substring(1));
         }
@@ -91,7 +91,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void opens_without_sums() throws IOException {
+    void opensWithoutSums() throws IOException {
         for (Path sum : sums()) {
             Files.delete(sum);
         }
@@ -101,7 +101,7 @@ class SnapshotFilesTest {
     /// A sum is written before its snapshot. Ratis cleans up when it likes, and deletes those
     /// without one.
     @Test
-    void a_clean_up_leaves_the_sum_of_a_snapshot_that_is_being_written() throws IOException {
+    void aCleanUpLeavesTheSumOfASnapshotThatIsBeingWritten() throws IOException {
         Path group = directory.resolve("group");
         try (var storage = StoredMembership.storage(group, RaftStorage.StartupOption.FORMAT)) {
             SnapshotFiles snapshots = new SnapshotFiles();
@@ -120,7 +120,7 @@ class SnapshotFilesTest {
 
     /// Ratis would wait for the entries between for ever.
     @Test
-    void refuses_a_log_that_does_not_go_on_where_the_state_is() throws IOException {
+    void refusesALogThatDoesNotGoOnWhereTheStateIs() throws IOException {
         for (Path file : Durable.list(member.snapshots())) {
             Files.delete(file);
         }
@@ -130,7 +130,7 @@ class SnapshotFilesTest {
 
     /// A crash between the two steps by which a received snapshot takes the place of the state.
     @Test
-    void opens_with_snapshots_that_were_moved_aside() throws IOException {
+    void opensWithSnapshotsThatWereMovedAside() throws IOException {
         Path snapshots = member.snapshots();
         Path aside = snapshots.resolveSibling("sm.tmp20260101-000000_000");
         Files.move(snapshots, aside);
@@ -140,8 +140,7 @@ class SnapshotFilesTest {
 
     /// A crash after them.
     @Test
-    void deletes_those_that_were_moved_aside_when_others_have_taken_their_place()
-            throws IOException {
+    void deletesThoseThatWereMovedAsideWhenOthersHaveTakenTheirPlace() throws IOException {
         Path aside = member.snapshots().resolveSibling("sm.tmp20260101-000000_000");
         Files.createDirectories(aside);
         Files.writeString(aside.resolve("snapshot.1_1"), "old");

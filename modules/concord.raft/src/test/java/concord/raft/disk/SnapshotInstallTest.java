@@ -45,7 +45,7 @@ class SnapshotInstallTest {
     private LogMachine follower;
 
     @BeforeEach
-    void start_from_a_snapshot() throws IOException {
+    void startFromASnapshot() throws IOException {
         Machine machine =
                 stub(Machine.class, Map.of("capture", () -> image, "restore", this::load));
         Observer nobody = _ -> {};
@@ -72,7 +72,7 @@ class SnapshotInstallTest {
     }
 
     @Test
-    void an_own_snapshot_that_finishes_late_does_not_lower_the_durable_index() throws IOException {
+    void anOwnSnapshotThatFinishesLateDoesNotLowerTheDurableIndex() throws IOException {
         install(30);
 
         snapshots.finish(TermIndex.valueOf(1, 20), 0, Duration.ofMinutes(1));
@@ -82,7 +82,7 @@ class SnapshotInstallTest {
     }
 
     @Test
-    void the_next_snapshot_is_refused_until_the_previous_one_is_loaded() throws IOException {
+    void theNextSnapshotIsRefusedUntilThePreviousOneIsLoaded() throws IOException {
         follower.pause();
         moveIn(20);
         assertThrows(IllegalStateException.class, follower::pause);
@@ -96,7 +96,7 @@ class SnapshotInstallTest {
     }
 
     @Test
-    void after_a_failed_second_rename_the_next_attempt_succeeds() throws IOException {
+    void afterAFailedSecondRenameTheNextAttemptSucceeds() throws IOException {
         follower.pause();
         Files.move(group.resolve("sm"), group.resolve("sm.tmp1"));
 

@@ -20,7 +20,7 @@ class UnbegunTest {
     @TempDir Path directory;
 
     @Test
-    void begins_again() throws IOException {
+    void beginsAgain() throws IOException {
         Durable member = new Durable(directory);
         try (Concord concord = member.open()) {
             concord.store().put("a", Value.of(1));
@@ -33,7 +33,7 @@ class UnbegunTest {
 
     /// All of them, so that none can tell the others.
     @Test
-    void begins_again_with_those_that_it_has_formed_a_cluster_with() throws IOException {
+    void beginsAgainWithThoseThatItHasFormedAClusterWith() throws IOException {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             cluster.awaitLeader().store().put("a", Value.of(1));
             String id = cluster.member("n1").cluster().identity().id();
@@ -60,7 +60,7 @@ class UnbegunTest {
     }
 
     @Test
-    void is_not_one_that_has_a_log() throws IOException {
+    void isNotOneThatHasALog() throws IOException {
         Durable member = new Durable(directory);
         try (Concord concord = member.open()) {
             concord.store().put("a", Value.of(1));

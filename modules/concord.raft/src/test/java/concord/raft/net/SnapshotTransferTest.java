@@ -34,7 +34,7 @@ class SnapshotTransferTest {
     @TempDir Path directory;
 
     @Test
-    void a_chunk_is_released_once_it_is_sent() {
+    void aChunkIsReleasedOnceItIsSent() {
         StreamObserver<byte[]> stream =
                 StreamObserverWithTimeout.newInstance(
                         "test",
@@ -54,7 +54,7 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void a_follower_is_sent_no_snapshot_until_it_is_back() {
+    void aFollowerIsSentNoSnapshotUntilItIsBack() {
         Logger appenders = Logger.getLogger(GrpcLogAppender.class.getName());
         Queue<String> warnings = new ConcurrentLinkedQueue<>();
         try (TestCluster cluster =

@@ -43,7 +43,7 @@ class TransportTest {
     private final Semaphore mayReturn = new Semaphore(0);
 
     @Test
-    void raft_requests_reach_ratis_one_at_a_time() throws Exception {
+    void raftRequestsReachRatisOneAtATime() throws Exception {
         Server server = start();
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())

@@ -28,7 +28,7 @@ class FlightTest {
     }
 
     @Test
-    void what_takes_time_is_recorded() throws Exception {
+    void whatTakesTimeIsRecorded() throws Exception {
         FlightObserver observer = new FlightObserver();
         Path file = directory.resolve("flight.jfr");
         try (Recording recording = new Recording()) {

@@ -39,7 +39,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void the_page_is_in_the_format_that_is_asked_for() throws Exception {
+    void thePageIsInTheFormatThatIsAskedFor() throws Exception {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(page.address()));
             HttpResponse<String> plain = send(request.copy());
@@ -54,7 +54,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void probes_pass_only_while_the_member_is_open() throws Exception {
+    void probesPassOnlyWhileTheMemberIsOpen() throws Exception {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             assertProbes(503, page);
             try (Concord concord = Concord.inMemory(SILENT)) {
@@ -66,7 +66,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void probes_are_not_counted_as_operations() throws Exception {
+    void probesAreNotCountedAsOperations() throws Exception {
         try (Concord concord = Concord.inMemory(SILENT, List.of(metrics), Surroundings.REAL);
                 MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             page.probes().serving(concord);
@@ -92,7 +92,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void there_is_nothing_else() throws Exception {
+    void thereIsNothingElse() throws Exception {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             URI address = URI.create(page.address());
             assertEquals(
@@ -107,7 +107,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void a_member_whose_port_is_taken_serves_without_the_page() throws Exception {
+    void aMemberWhosePortIsTakenServesWithoutThePage() throws Exception {
         try (ServerSocket taken = new ServerSocket(0);
                 Concord concord =
                         Concord.inMemory(
@@ -122,7 +122,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void it_is_given_to_the_http_server_where_the_settings_say_so() throws Exception {
+    void itIsGivenToTheHttpServerWhereTheSettingsSaySo() throws Exception {
         var provider = new MetricsProvider();
         Settings.Builder settings = Settings.builder();
         try (Observer own =
@@ -145,7 +145,7 @@ class MetricsPageTest {
 
     @Test
     @Tag("system")
-    void promtool_finds_nothing() throws Exception {
+    void promtoolFindsNothing() throws Exception {
         try (Concord concord = Concord.inMemory(SILENT, List.of(metrics), Surroundings.REAL);
                 MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             concord.store().put("k", Value.of(1));

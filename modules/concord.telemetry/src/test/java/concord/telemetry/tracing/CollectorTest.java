@@ -21,13 +21,13 @@ class CollectorTest {
     }
 
     @Test
-    void without_anything_it_is_on_this_machine() {
+    void withoutAnythingItIsOnThisMachine() {
         assertEquals(new Collector(DEFAULT, Map.of(), "concord"), with(Map.of()));
         assertEquals(DEFAULT, with(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "")).url());
     }
 
     @Test
-    void the_variable_is_a_base_and_the_one_of_traces_is_whole() {
+    void theVariableIsABaseAndTheOneOfTracesIsWhole() {
         var base = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "https://otel.example.com/api/");
         assertEquals("https://otel.example.com/api/v1/traces", with(base).url());
         var own =
@@ -40,7 +40,7 @@ class CollectorTest {
     }
 
     @Test
-    void a_setting_comes_first_and_may_leave_out_the_path() {
+    void aSettingComesFirstAndMayLeaveOutThePath() {
         var variables = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://a:1");
         assertEquals("http://c:3/v1/traces", url("http://c:3", variables));
         assertEquals("http://c:3/v1/traces", url("http://c:3/", variables));
@@ -48,7 +48,7 @@ class CollectorTest {
     }
 
     @Test
-    void headers_and_the_name_come_from_their_variables() {
+    void headersAndTheNameComeFromTheirVariables() {
         Collector collector =
                 with(
                         Map.of(

@@ -52,7 +52,7 @@ class ExportTest {
     }
 
     @Test
-    void a_member_that_is_closed_has_sent_its_spans() throws IOException {
+    void aMemberThatIsClosedHasSentItsSpans() throws IOException {
         HttpServer collector = collector();
         try {
             try (Concord concord = Concord.inMemory(settings(collector.getAddress().getPort()))) {
@@ -71,7 +71,7 @@ class ExportTest {
     }
 
     @Test
-    void a_collector_that_is_not_there_is_no_trouble_to_the_member() throws IOException {
+    void aCollectorThatIsNotThereIsNoTroubleToTheMember() throws IOException {
         HttpServer gone = collector();
         int port = gone.getAddress().getPort();
         gone.stop(0);

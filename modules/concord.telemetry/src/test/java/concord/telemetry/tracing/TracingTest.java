@@ -76,7 +76,7 @@ class TracingTest {
     }
 
     @Test
-    void a_request_over_http_is_a_span_of_a_server_named_by_its_route() {
+    void aRequestOverHttpIsASpanOfAServerNamedByItsRoute() {
         requests().begin(put(TraceContext.NONE)).ended("200");
 
         SpanData span = spans.only();
@@ -94,7 +94,7 @@ class TracingTest {
     }
 
     @Test
-    void a_call_over_grpc_is_a_span_named_by_its_method() {
+    void aCallOverGrpcIsASpanNamedByItsMethod() {
         requests()
                 .begin(
                         new RequestObserver.Request(
@@ -115,7 +115,7 @@ class TracingTest {
     }
 
     @Test
-    void what_a_client_asks_is_part_of_his_trace() {
+    void whatAClientAsksIsPartOfHisTrace() {
         RequestObserver.Observation seen = requests().begin(put(CLIENT));
         seen.ended("200");
 
@@ -130,7 +130,7 @@ class TracingTest {
     }
 
     @Test
-    void a_trace_that_is_not_sampled_is_left_alone() {
+    void aTraceThatIsNotSampledIsLeftAlone() {
         RequestObserver.Observation seen = requests().begin(put(UNSAMPLED));
         seen.ended("200");
 
@@ -139,7 +139,7 @@ class TracingTest {
     }
 
     @Test
-    void sampling_decides_for_what_belongs_to_no_trace() {
+    void samplingDecidesForWhatBelongsToNoTrace() {
         Store store = open("0", false);
         requests().begin(put(TraceContext.NONE)).ended("200");
         store.put("k", Value.of("v"));
@@ -150,7 +150,7 @@ class TracingTest {
     }
 
     @Test
-    void an_operation_is_a_span_within_its_request() {
+    void anOperationIsASpanWithinItsRequest() {
         open("0", false);
         concord.admit(Optional.empty(), Arrival.from(Arrival.Entrance.HTTP, REMOTE, CLIENT))
                 .store()
@@ -166,7 +166,7 @@ class TracingTest {
     }
 
     @Test
-    void no_span_has_a_key_unless_it_may() {
+    void noSpanHasAKeyUnlessItMay() {
         open("1", false).put("orders/1", Value.of("v"));
         assertFalse(spans.only().toString().contains("orders/1"));
 
@@ -178,7 +178,7 @@ class TracingTest {
     }
 
     @Test
-    void a_read_of_the_application_is_recorded_in_its_trace_alone() {
+    void aReadOfTheApplicationIsRecordedInItsTraceAlone() {
         Store store = open("1", false);
         store.get("k");
         assertEquals(List.of(), spans.all());
@@ -190,7 +190,7 @@ class TracingTest {
     }
 
     @Test
-    void a_step_of_the_engine_has_the_times_that_it_took() {
+    void aStepOfTheEngineHasTheTimesThatItTook() {
         long end = System.nanoTime();
         tracing.on(
                 new Event.Traced(
@@ -213,7 +213,7 @@ class TracingTest {
     }
 
     @Test
-    void spans_say_which_member_they_are_of() {
+    void spansSayWhichMemberTheyAreOf() {
         requests().begin(put(TraceContext.NONE)).ended("200");
 
         SpanData span = spans.only();
@@ -225,7 +225,7 @@ class TracingTest {
     }
 
     @Test
-    void without_the_setting_nothing_looks_at_anything() {
+    void withoutTheSettingNothingLooksAtAnything() {
         try (var observer = new TracingProvider().open(Settings.defaults())) {
             assertEquals(Optional.empty(), observer.requests());
             assertEquals(Optional.empty(), observer.operations());

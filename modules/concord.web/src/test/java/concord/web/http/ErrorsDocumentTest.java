@@ -21,7 +21,7 @@ class ErrorsDocumentTest {
             Path.of(System.getProperty("concord.root", "../.."), "docs", "errors.md");
 
     @Test
-    void lists_every_code_with_its_statuses_and_exceptions() throws IOException {
+    void listsEveryCodeWithItsStatusesAndExceptions() throws IOException {
         List<ConcordException> all =
                 List.of(
                         new ConcordException.InvalidKey(""),

@@ -24,7 +24,7 @@ class ExpiringStreamTest {
     }
 
     @Test
-    void let_go_of_it_in_time_and_say_so() throws Exception {
+    void letGoOfItInTimeAndSaySo() throws Exception {
         try (ExpiringStream<Integer> held = new ExpiringStream<>(stream(), Duration.ofMillis(10))) {
             closed.await();
             var late = assertThrows(ConcordException.Timeout.class, held::next);
@@ -35,7 +35,7 @@ class ExpiringStreamTest {
 
     /// Closing notifies the store's observers, which may be slow.
     @Test
-    void hold_up_no_other_deadline_of_the_process() throws Exception {
+    void holdUpNoOtherDeadlineOfTheProcess() throws Exception {
         CountDownLatch closing = new CountDownLatch(1);
         CountDownLatch seen = new CountDownLatch(1);
         Stream<Integer> slow =
@@ -64,7 +64,7 @@ class ExpiringStreamTest {
     }
 
     @Test
-    void bring_all_and_let_go_when_they_are_closed() {
+    void bringAllAndLetGoWhenTheyAreClosed() {
         try (ExpiringStream<Integer> held = new ExpiringStream<>(stream())) {
             for (int i = 0; i < 10; i++) {
                 assertEquals(i, held.next());

@@ -13,7 +13,7 @@ class TraceHeadersTest {
     private static final String PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
     @Test
-    void several_states_are_one_list() {
+    void severalStatesAreOneList() {
         var headers = WritableHeaders.create();
         headers.set(HeaderNames.create("traceparent"), PARENT);
         headers.set(HeaderNames.create("tracestate"), "a=1", "b=2,c=3");
@@ -22,7 +22,7 @@ class TraceHeadersTest {
     }
 
     @Test
-    void there_need_be_none() {
+    void thereNeedBeNone() {
         assertEquals(TraceContext.NONE, TraceHeaders.of(WritableHeaders.create()));
     }
 }

@@ -48,7 +48,7 @@ class LegacyTest {
     }
 
     @Test
-    void what_is_left_stays_as_it_is() {
+    void whatIsLeftStaysAsItIs() {
         right(Map.of(KEY, new Entry("1", 7)));
         right(Map.of(KEY, new Entry("1", 7), "p1/end", new Entry("f", 9)));
         wrong(Map.of());
@@ -58,7 +58,7 @@ class LegacyTest {
     }
 
     @Test
-    void a_write_of_unknown_outcome_may_take_effect_late() {
+    void aWriteOfUnknownOutcomeMayTakeEffectLate() {
         right(Map.of(KEY, new Entry("1", 7)), "2", Cells.ABSENT);
         right(Map.of(KEY, new Entry("2", 9)), "2", Cells.ABSENT);
         right(Map.of(), "2", Cells.ABSENT);
@@ -68,7 +68,7 @@ class LegacyTest {
     }
 
     @Test
-    void what_has_died_does_not_come_back() {
+    void whatHasDiedDoesNotComeBack() {
         Entry kept = new Entry("1", 7);
         right(Map.of(KEY, kept, "p1/mortal/m1.2", new Entry("m1.2", 9)));
         wrong(Map.of(KEY, kept, "p1/mortal/m1.1", new Entry("m1.1", 6)));

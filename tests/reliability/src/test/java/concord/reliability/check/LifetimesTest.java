@@ -13,17 +13,17 @@ class LifetimesTest {
     private static final long TTL_MILLIS = 5_000;
 
     @Test
-    void a_whole_life_is_right() {
+    void aWholeLifeIsRight() {
         assertEquals(0, faultsOfGoneAfter(TTL_MILLIS).size());
     }
 
     @Test
-    void a_life_may_be_shorter_by_the_thousandth_that_log_time_runs_fast_by() {
+    void aLifeMayBeShorterByTheThousandthThatLogTimeRunsFastBy() {
         assertEquals(0, faultsOfGoneAfter(TTL_MILLIS - 6).size());
     }
 
     @Test
-    void a_life_that_is_shorter_than_that_is_found() {
+    void aLifeThatIsShorterThanThatIsFound() {
         assertEquals(
                 List.of(
                         "k has a ttl of 5000 ms and was gone after 4993 ms at most, by a read"

@@ -25,7 +25,7 @@ class StreamsTest {
     }
 
     @Test
-    void an_acknowledged_put_with_a_ttl_is_heard_at_its_revision() {
+    void anAcknowledgedPutWithATtlIsHeardAtItsRevision() {
         Step end = step(5, "EXPIRE", "m", Cells.ABSENT);
         assertEquals(List.of(), faults(step(4, "PUT", "m", "1"), end));
         String what = "revision 4 is the put of m with a ttl, but watchers received ";
@@ -35,7 +35,7 @@ class StreamsTest {
     }
 
     @Test
-    void one_that_is_not_answered_may_be_heard_or_not() {
+    void oneThatIsNotAnsweredMayBeHeardOrNot() {
         Step put = step(4, "PUT", "m", "1");
         Step end = step(5, "EXPIRE", "m", Cells.ABSENT);
         Step late = step(6, "PUT", "n", "2");
@@ -43,7 +43,7 @@ class StreamsTest {
     }
 
     @Test
-    void a_stream_may_end_early_only_if_it_is_compacted_and_never_has_a_gap() {
+    void aStreamMayEndEarlyOnlyIfItIsCompactedAndNeverHasAGap() {
         Step put = step(4, "PUT", "m", "1");
         Step delete = step(5, "DELETE", "m", Cells.ABSENT);
         Stream whole = new Stream("w0", List.of(put, delete), List.of(), false);

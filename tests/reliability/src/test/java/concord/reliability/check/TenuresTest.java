@@ -19,31 +19,31 @@ class TenuresTest {
     }
 
     @Test
-    void holders_may_follow_each_other_and_other_locks_do_not_count() {
+    void holdersMayFollowEachOtherAndOtherLocksDoNotCount() {
         assertEquals(
                 List.of(),
                 found(job(7, 30, 40), job(3, 10, 20), new Tenure("other", "n2", 5, 0, 50)));
     }
 
     @Test
-    void an_answer_that_a_pause_delays_beyond_the_next_tenure_proves_nothing() {
+    void anAnswerThatAPauseDelaysBeyondTheNextTenureProvesNothing() {
         assertEquals(List.of(), found(job(3, 90, 10), job(7, 30, 40)));
     }
 
     @Test
-    void a_holder_that_goes_on_is_found_beside_each_successor() {
+    void aHolderThatGoesOnIsFoundBesideEachSuccessor() {
         assertEquals(
                 List.of("two holders", "two holders"),
                 found(job(3, 10, 90), job(7, 30, 20), job(9, 50, 60)));
     }
 
     @Test
-    void a_later_holder_with_a_lower_token_is_found() {
+    void aLaterHolderWithALowerTokenIsFound() {
         assertEquals(List.of("a token went back"), found(job(7, 10, 20), job(3, 30, 40)));
     }
 
     @Test
-    void a_repeated_token_is_found() {
+    void aRepeatedTokenIsFound() {
         assertEquals(List.of("a token was granted twice"), found(job(7, 10, 20), job(7, 30, 40)));
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OutputTest {
 
     @Test
-    void a_failed_assertion_is_reported_once_even_after_a_restart(@TempDir Path directory)
+    void aFailedAssertionIsReportedOnceEvenAfterARestart(@TempDir Path directory)
             throws IOException {
         Path file = Files.writeString(directory.resolve("output"), "open\n");
         Output output = new Output("n1", file);

@@ -22,7 +22,7 @@ class ApiListTest {
     @TempDir Path directory;
 
     @Test
-    void an_addition_is_written_only_by_an_update() throws IOException {
+    void anAdditionIsWrittenOnlyByAnUpdate() throws IOException {
         Path file = golden(Set.of("b"));
         new ApiList(file, false).check(Set.of("a", "b"));
         assertEquals(List.of("b"), Files.readAllLines(file));
@@ -31,18 +31,18 @@ class ApiListTest {
     }
 
     @Test
-    void a_removal_fails_even_in_an_update() throws IOException {
+    void aRemovalFailsEvenInAnUpdate() throws IOException {
         assertBreaks(
                 LEASES, without("revoke"), "removed or changed: concord.core.Leases revoke(long)");
     }
 
     @Test
-    void a_new_abstract_method_fails_even_in_an_update() throws IOException {
+    void aNewAbstractMethodFailsEvenInAnUpdate() throws IOException {
         assertBreaks(without("revoke"), LEASES, "concord.core.Leases requires revoke(long)");
     }
 
     @Test
-    void new_interfaces_and_default_methods_pass() throws IOException {
+    void newInterfacesAndDefaultMethodsPass() throws IOException {
         new ApiList(golden(Set.of()), false).check(LEASES);
         new ApiList(golden(without("revoke")), false).check(without("requires revoke"));
         new ApiList(golden(LEASES), false).check(without("requires revoke"));

@@ -1,9 +1,9 @@
 package concord.system.compatibility;
 
-import concord.image.HttpApi;
 import com.google.protobuf.ByteString;
 import concord.client.Client;
 import concord.core.Value;
+import concord.image.HttpApi;
 import concord.proto.v1.KvGrpc;
 import concord.proto.v1.PutRequest;
 import io.grpc.ManagedChannel;

@@ -1,12 +1,12 @@
 package concord.system.compatibility;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import concord.core.ErrorCode;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -37,7 +37,7 @@ class PublicApiIT {
 
     /// The generated classes of `concord.proto` follow from the list of gRPC.
     @Test
-    void java_types_and_members() throws Exception {
+    void javaTypesAndMembers() throws Exception {
         for (String module : List.of("core", "client", "json", "tls", "testkit")) {
             var found = ModuleFinder.of(classes(module)).find("concord." + module).orElseThrow();
             for (var export : found.descriptor().exports()) {
@@ -61,7 +61,7 @@ class PublicApiIT {
 
     /// The completion script is generated from the parser's own model of the commands.
     @Test
-    void commands_and_options() throws IOException {
+    void commandsAndOptions() throws IOException {
         try (ServerProcess script = Image.concord(Image.PATH, "completion", "bash")) {
             Matcher function = COMPLETION.matcher(script.end().out());
             while (function.find()) {
@@ -76,14 +76,14 @@ class PublicApiIT {
 
     /// `OpenApiTest` checks the document against the server's routes.
     @Test
-    void http_routes_and_fields() throws IOException {
+    void httpRoutesAndFields() throws IOException {
         Path document = classes("web").resolve("concord/web/openapi.json");
         lines.addAll(WireApi.of(new ObjectMapper().readTree(document.toFile())));
         check("http");
     }
 
     @Test
-    void grpc_methods_and_messages() throws Exception {
+    void grpcMethodsAndMessages() throws Exception {
         for (Class<?> type : types("proto", "concord.proto.v1")) {
             if (type.getName().endsWith("Proto")) {
                 lines.addAll(
@@ -95,7 +95,7 @@ class PublicApiIT {
 
     /// Read from the classes, because a scrape shows only the metrics that apply to its member.
     @Test
-    void metric_names() throws IOException {
+    void metricNames() throws IOException {
         for (Path file : classFiles("telemetry", "concord.telemetry.metrics")) {
             for (var constant : ClassFile.of().parse(file).constantPool()) {
                 if (constant instanceof StringEntry text
@@ -108,7 +108,7 @@ class PublicApiIT {
     }
 
     @Test
-    void error_and_exit_codes() throws IOException {
+    void errorAndExitCodes() throws IOException {
         Stream.of(ErrorCode.values()).forEach(code -> lines.add("error " + code));
         Path exitCodes = classes("cli").resolve("concord/cli/shell/ExitCode.class");
         for (var field : ClassFile.of().parse(exitCodes).fields()) {

@@ -1,6 +1,5 @@
 package concord.system.compatibility;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.audit.AuditVerdict;
+import concord.image.Image;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -28,14 +28,15 @@ class ReleasedFilesIT {
     @TempDir Path directory;
 
     static List<Path> releases() throws IOException {
-        try (Stream<Path> files = Files.list(Image.ROOT.resolve("tests/system/src/test/fixtures"))) {
+        try (Stream<Path> files =
+                Files.list(Image.ROOT.resolve("tests/system/src/test/fixtures"))) {
             return files.sorted().toList();
         }
     }
 
     @ParameterizedTest
     @MethodSource("releases")
-    void a_data_directory_opens_from_its_snapshot_and_log(Path release) throws IOException {
+    void aDataDirectoryOpensFromItsSnapshotAndLog(Path release) throws IOException {
         Fixture fixture = unpack(release);
         try (Stream<Path> files = Files.walk(fixture.data())) {
             assertTrue(
@@ -50,7 +51,7 @@ class ReleasedFilesIT {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void a_backup_is_restored(Path release) throws IOException {
+    void aBackupIsRestored(Path release) throws IOException {
         Fixture fixture = unpack(release);
         try (Concord concord = fixture.restore()) {
             assertEquals(expected("restored.txt"), Fixture.contents(concord));
@@ -60,7 +61,7 @@ class ReleasedFilesIT {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void an_audit_trail_is_read_and_its_chain_continues(Path release) throws IOException {
+    void anAuditTrailIsReadAndItsChainContinues(Path release) throws IOException {
         try (Concord concord = unpack(release).open(true)) {
             concord.store().put("after-the-upgrade", Value.of(true));
 

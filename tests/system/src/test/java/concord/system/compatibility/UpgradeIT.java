@@ -1,16 +1,16 @@
 package concord.system.compatibility;
 
-import concord.image.HttpApi;
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import concord.client.Client;
 import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Value;
+import concord.image.HttpApi;
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.ProcessCluster;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class UpgradeIT {
     @TempDir Path directory;
 
     @Test
-    void nothing_that_was_acknowledged_is_lost_and_no_member_stops() throws Exception {
+    void nothingThatWasAcknowledgedIsLostAndNoMemberStops() throws Exception {
         Path old = ReleasedImage.concord();
         try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, OPTIONS);
                 Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {

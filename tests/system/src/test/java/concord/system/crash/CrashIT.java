@@ -1,8 +1,8 @@
 package concord.system.crash;
 
-import example.packages.PackageIndex;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import example.packages.PackageIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +26,14 @@ class CrashIT {
     @TempDir Path directory;
 
     @Test
-    void an_embedded_store_keeps_what_it_acknowledged() throws Exception {
+    void anEmbeddedStoreKeepsWhatItAcknowledged() throws Exception {
         Path file = packages();
         Path log = directory.resolve("log");
         crash("embedded", file, log, new EmbeddedVictim(file, directory.resolve("data"), log));
     }
 
     @Test
-    void a_server_keeps_what_it_acknowledged() throws Exception {
+    void aServerKeepsWhatItAcknowledged() throws Exception {
         Path file = packages();
         Path log = directory.resolve("log");
         crash("server", file, log, new HttpVictim(directory.resolve("data"), log));

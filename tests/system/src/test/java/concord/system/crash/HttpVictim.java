@@ -2,26 +2,22 @@ package concord.system.crash;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
-import java.time.Duration;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.ServerProcess;
-import concord.image.Image;
 import example.packages.Destination;
 import example.packages.HttpDestination;
 import example.packages.Loader;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /// A server, the image's own launcher, that is loaded by clients of this process.
 ///
@@ -33,7 +29,9 @@ record HttpVictim(Path data, Path log) implements Victim {
 
     @Override
     public boolean run(Ledger ledger, Kill kill) throws IOException {
-        String[] start = {"start", "--http-port=0", "--data-dir=" + data, "--snapshot-log-bytes=1MiB"};
+        String[] start = {
+            "start", "--http-port=0", "--data-dir=" + data, "--snapshot-log-bytes=1MiB"
+        };
         try (ServerProcess server = Image.concord(log.getParent(), start)) {
             ProcessHandle.of(server.pid()).ifPresent(kill::arm);
             address(server).ifPresent(address -> load(address, ledger, server));
@@ -64,7 +62,10 @@ record HttpVictim(Path data, Path log) implements Victim {
             if (!(e.getCause() instanceof IOException)) {
                 throw e;
             }
-            Await.until(() -> "the end of the server, after " + e, Duration.ofSeconds(10), () -> !server.isAlive());
+            Await.until(
+                    () -> "the end of the server, after " + e,
+                    Duration.ofSeconds(10),
+                    () -> !server.isAlive());
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

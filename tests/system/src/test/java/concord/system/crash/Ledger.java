@@ -1,11 +1,11 @@
 package concord.system.crash;
 
-import example.packages.Document;
-import example.packages.Loader;
 import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import example.packages.Document;
+import example.packages.Loader;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;

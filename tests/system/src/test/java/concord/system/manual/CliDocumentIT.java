@@ -1,9 +1,9 @@
 package concord.system.manual;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import concord.testkit.ShellExample;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ class CliDocumentIT {
 
     @ParameterizedTest
     @CsvSource({"cli.md, 16", "from-etcd.md, 3"})
-    void shows_what_the_image_does(String page, int leastExamples) throws Exception {
+    void showsWhatTheImageDoes(String page, int leastExamples) throws Exception {
         List<ShellExample> examples = ShellExample.of(Image.ROOT.resolve("docs/" + page));
         assertTrue(examples.size() >= leastExamples, examples::toString);
         try (ServerProcess server = Image.start(directory)) {

@@ -1,7 +1,5 @@
 package concord.system.manual;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import concord.testkit.ShellExample;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks the claims of `docs/embedding.md`. [concord.system.packaging.SamplesIT] runs its commands.
+/// Checks the claims of `docs/embedding.md`. [concord.system.packaging.SamplesIT] runs its
+/// commands.
 class EmbeddingIT {
 
     private static final Path PAGE = Image.ROOT.resolve("docs/embedding.md");
@@ -31,7 +32,7 @@ class EmbeddingIT {
     @TempDir Path directory;
 
     @Test
-    void the_page_shows_what_the_project_has() throws IOException {
+    void thePageShowsWhatTheProjectHas() throws IOException {
         String files =
                 Files.readString(PROJECT.resolve("pom.xml"))
                         + Files.readString(PROJECT.resolve("src/main/java/module-info.java"));
@@ -49,7 +50,7 @@ class EmbeddingIT {
 
     @Test
     @Tag("long")
-    void the_documentation_of_the_api_is_made_without_a_warning() throws Exception {
+    void theDocumentationOfTheApiIsMadeWithoutAWarning() throws Exception {
         Path script = Image.ROOT.resolve("scripts/api-docs").toAbsolutePath();
         Path made = directory.resolve("docs");
         assertEquals("", ShellExample.run(script + " " + made, directory));
@@ -58,7 +59,7 @@ class EmbeddingIT {
     }
 
     @Test
-    void a_second_open_in_one_process_is_refused_and_leaves_the_directory_locked() {
+    void aSecondOpenInOneProcessIsRefusedAndLeavesTheDirectoryLocked() {
         Settings settings =
                 Settings.parse(
                         Map.of(

@@ -1,12 +1,12 @@
 package concord.system.manual;
 
-import concord.image.Image;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import concord.image.Image;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class ManualTest {
                     "audit.head");
 
     @Test
-    void links_lead_to_files_and_headings() {
+    void linksLeadToFilesAndHeadings() {
         assertEach(
                 pages(),
                 "]\\((?!https?:)([^)#]*)#?([^)]*)\\)",
@@ -55,14 +55,14 @@ class ManualTest {
     }
 
     @Test
-    void every_page_is_in_an_index() {
+    void everyPageIsInAnIndex() {
         String readme = read(Image.ROOT.resolve("README.md"));
         assertListed(DOCS, readme.substring(readme.indexOf("## Documentation\n")), "docs/");
         assertListed(DOCS.resolve("adr"), read(DOCS.resolve("adr/README.md")), "");
     }
 
     @Test
-    void settings_exist() {
+    void settingsExist() {
         Set<String> names = defaults().keySet();
         String groups =
                 names.stream()
@@ -76,7 +76,7 @@ class ManualTest {
     }
 
     @Test
-    void defaults_are_those_of_the_settings() {
+    void defaultsAreThoseOfTheSettings() {
         Map<String, String> defaults = defaults();
         assertEach(
                 pages(),
@@ -85,7 +85,7 @@ class ManualTest {
     }
 
     @Test
-    void metrics_exist() {
+    void metricsExist() {
         String sources = sources();
         assertEach(
                 pages(),
@@ -94,7 +94,7 @@ class ManualTest {
     }
 
     @Test
-    void troubleshooting_quotes_real_messages() {
+    void troubleshootingQuotesRealMessages() {
         String sources = sources();
         assertEach(
                 List.of(DOCS.resolve("errors.md")),
@@ -145,7 +145,8 @@ class ManualTest {
                         .toList());
     }
 
-    /// Reads the generated tables, which [concord.image.ConfigurationPageIT] compares with the code.
+    /// Reads the generated tables, which [concord.image.ConfigurationPageIT] compares with the
+    /// code.
     private static Map<String, String> defaults() {
         return find("^\\| `([a-z.-]+)` \\| (.*?) \\|", DOCS.resolve("configuration.md"))
                 .collect(toMap(row -> row.group(1), row -> row.group(2)));

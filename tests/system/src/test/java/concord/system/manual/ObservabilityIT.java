@@ -1,11 +1,11 @@
 package concord.system.manual;
 
-import concord.image.HttpApi;
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.HttpApi;
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.ProcessCluster;
@@ -170,8 +170,7 @@ class ObservabilityIT {
     }
 
     @Test
-    void prometheus_sees_all_that_the_dashboard_shows_and_a_member_that_is_killed()
-            throws Exception {
+    void prometheusSeesAllThatTheDashboardShowsAndAMemberThatIsKilled() throws Exception {
         List<String> options = List.of("--audit-enabled=true"); // it has alerts too
         try (ProcessCluster members = ProcessCluster.start(Image.CONCORD, 3, directory, options)) {
             cluster = members;

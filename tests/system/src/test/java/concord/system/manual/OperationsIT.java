@@ -1,9 +1,9 @@
 package concord.system.manual;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.ShellExample;
 import java.io.IOException;
@@ -105,7 +105,7 @@ class OperationsIT {
 
     @Test
     @Tag("long")
-    void a_cluster_is_made_and_looked_after_as_the_page_says() throws Exception {
+    void aClusterIsMadeAndLookedAfterAsThePageSays() throws Exception {
         List<Step> steps = steps();
         assertTrue(steps.size() > 30, steps::toString);
         Path shared = Files.createDirectory(directory.resolve("shared"));
@@ -131,7 +131,7 @@ class OperationsIT {
 
     /// Whoever is woken by an alert finds here what to do.
     @Test
-    void every_alert_has_an_answer() throws IOException {
+    void everyAlertHasAnAnswer() throws IOException {
         String page = Files.readString(PAGE);
         Pattern.compile("alert: (\\w+)")
                 .matcher(Files.readString(Image.ROOT.resolve("deploy/prometheus/alerts.yml")))

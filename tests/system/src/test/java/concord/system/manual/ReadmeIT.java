@@ -1,14 +1,14 @@
 package concord.system.manual;
 
-import concord.image.HttpApi;
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.HttpApi;
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.JavaExample;
+import concord.testkit.ServerProcess;
 import concord.testkit.ShellExample;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class ReadmeIT {
 
     @Test
     @Tag("system")
-    void a_member_alone() throws Exception {
+    void aMemberAlone() throws Exception {
         assertTrue(alone.contains("`./concord start`"), alone);
         List<ShellExample> examples = examples(alone);
         assertEquals(3, examples.size(), examples::toString);
@@ -87,7 +87,7 @@ class ReadmeIT {
 
     @Test
     @Tag("long")
-    void three_members_go_on_when_one_is_killed() throws Exception {
+    void threeMembersGoOnWhenOneIsKilled() throws Exception {
         List<Integer> ports = FreePorts.find(3);
         List<String> lines = new ArrayList<>();
         for (String line : block("shell", cluster).lines().toList()) {
@@ -139,7 +139,7 @@ class ReadmeIT {
     }
 
     @Test
-    void inside_an_application() throws Exception {
+    void insideAnApplication() throws Exception {
         String program =
                 block("java", inside).replace("app-data", directory.resolve("data").toString());
         List<String> printed =

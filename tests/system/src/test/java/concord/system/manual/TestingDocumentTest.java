@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TestingDocumentTest {
 
     @Test
-    void the_examples_do_what_the_page_says(@TempDir Path directory) throws Exception {
+    void theExamplesDoWhatThePageSays(@TempDir Path directory) throws Exception {
         JavaExample example =
                 JavaExample.of(Path.of(System.getProperty("concord.root"), "docs", "testing.md"));
 

@@ -1,9 +1,9 @@
 package concord.system.manual;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import concord.testkit.ShellExample;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class TlsDocumentIT {
     @TempDir Path directory;
 
     @Test
-    void shows_what_the_image_does() throws Exception {
+    void showsWhatTheImageDoes() throws Exception {
         Files.createSymbolicLink(directory.resolve("concord"), Image.CONCORD);
         List<ShellExample> examples = ShellExample.of(Image.ROOT.resolve("docs/tls.md"));
         assertTrue(examples.size() > 5, examples::toString);

@@ -1,9 +1,9 @@
 package concord.system.packaging;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -26,7 +26,7 @@ class ContainerFilesTest {
     }
 
     @Test
-    void the_secret_that_the_manifests_ask_for_is_a_token() throws Exception {
+    void theSecretThatTheManifestsAskForIsAToken() throws Exception {
         for (String file : List.of("deploy/kubernetes/concord.yaml", "docs/deployment.md")) {
             String token = found(SECRET, text(file)).group(1);
             Process shell = new ProcessBuilder("sh", "-c", "printf %s " + token).start();
@@ -37,7 +37,7 @@ class ContainerFilesTest {
     }
 
     @Test
-    void a_pod_may_wait_for_its_cluster_for_a_day() throws IOException {
+    void aPodMayWaitForItsClusterForADay() throws IOException {
         MatchResult probe =
                 found(
                         "startupProbe:\\n.*\\n +periodSeconds: (\\d+)\\n +failureThreshold: (\\d+)",
@@ -47,7 +47,7 @@ class ContainerFilesTest {
     }
 
     @Test
-    void metrics_can_be_reached_from_outside_of_the_container() throws IOException {
+    void metricsCanBeReachedFromOutsideOfTheContainer() throws IOException {
         String manifests = text("deploy/kubernetes/concord.yaml");
         assertTrue(manifests.contains("{name: CONCORD_METRICS_HOST, value: 0.0.0.0}"));
         assertTrue(manifests.contains("{name: metrics, containerPort: 9568}"));
@@ -58,7 +58,7 @@ class ContainerFilesTest {
     }
 
     @Test
-    void probes_need_no_certificate() throws IOException {
+    void probesNeedNoCertificate() throws IOException {
         String manifests = text("deploy/kubernetes/concord.yaml");
         assertEquals("tcpSocket: {port: http}", found("startupProbe:\\s+(.*)", manifests).group(1));
         assertEquals(
@@ -70,7 +70,7 @@ class ContainerFilesTest {
     }
 
     @Test
-    void a_pod_leaves_its_service_before_it_stops_and_has_time_to_stop() throws IOException {
+    void aPodLeavesItsServiceBeforeItStopsAndHasTimeToStop() throws IOException {
         String manifests = text("deploy/kubernetes/concord.yaml");
         int pause =
                 Integer.parseInt(

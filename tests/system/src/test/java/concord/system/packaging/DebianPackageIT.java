@@ -1,10 +1,10 @@
 package concord.system.packaging;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,7 +31,7 @@ class DebianPackageIT {
 
     @Test
     @Tag("long")
-    void it_is_installed_started_upgraded_and_removed() throws Exception {
+    void itIsInstalledStartedUpgradedAndRemoved() throws Exception {
         String file = directory.resolve("concord.deb").toString();
         End made = run(SCRIPTS.resolve("make-deb").toString(), file);
         assertEquals(0, made.code(), made.said());
@@ -44,14 +44,14 @@ class DebianPackageIT {
     }
 
     @Test
-    void the_unit_is_exposed_to_little() throws Exception {
+    void theUnitIsExposedToLittle() throws Exception {
         String unit = SCRIPTS.resolve("concord.service").toString();
         End judged = run("systemd-analyze", "security", "--offline=true", "--threshold=20", unit);
         assertEquals(0, judged.code(), judged.said());
     }
 
     @Test
-    void the_unit_is_what_systemd_understands_and_starts_however_often_it_fails() throws Exception {
+    void theUnitIsWhatSystemdUnderstandsAndStartsHoweverOftenItFails() throws Exception {
         Path unit = SCRIPTS.resolve("concord.service");
         String installed = Files.readString(unit).replace("/usr/bin/concord", "/bin/true");
         Path file = Files.writeString(directory.resolve("concord.service"), installed);
@@ -64,7 +64,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void the_links_of_the_packaged_manual_lead_to_packaged_files() throws Exception {
+    void theLinksOfThePackagedManualLeadToPackagedFiles() throws Exception {
         End copied = run(SCRIPTS.resolve("copy-docs").toString(), directory.toString());
         assertEquals(0, copied.code(), copied.said());
 

@@ -97,7 +97,7 @@ class OldLibrariesTest {
     }
 
     @Test
-    void do_not_meet_those_of_concord_client_all() throws IOException {
+    void doNotMeetThoseOfConcordClientAll() throws IOException {
         assertEquals(
                 "5\nhello\n",
                 run(
@@ -109,7 +109,7 @@ class OldLibrariesTest {
     }
 
     @Test
-    void are_refused_by_concord_client() throws IOException {
+    void areRefusedByConcordClient() throws IOException {
         String said = run(ours());
 
         assertTrue(said.contains("protobuf-java-3.25.8.jar"), said);

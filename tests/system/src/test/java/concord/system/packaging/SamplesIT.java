@@ -1,6 +1,5 @@
 package concord.system.packaging;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.JavaExample;
 import concord.testkit.ShellExample;
@@ -47,7 +47,7 @@ class SamplesIT {
     @TempDir static Path published;
 
     @Test
-    void every_artifact_is_in_the_bom() throws IOException {
+    void everyArtifactIsInTheBom() throws IOException {
         Set<String> listed =
                 ARTIFACT.matcher(Files.readString(Image.ROOT.resolve("modules/bom/pom.xml")))
                         .results()
@@ -62,7 +62,7 @@ class SamplesIT {
     }
 
     @Test
-    void a_plain_application_runs_on_the_module_path_and_the_class_path() throws Exception {
+    void aPlainApplicationRunsOnTheModulePathAndTheClassPath() throws Exception {
         Path project = copy("examples/standalone", "plain");
         for (ShellExample example : ShellExample.of(Image.ROOT.resolve("docs/embedding.md"))) {
             example.assertPrinted(run(example.command(), project));
@@ -71,7 +71,7 @@ class SamplesIT {
     }
 
     @Test
-    void the_example_of_the_readme_prints_one_line() throws Exception {
+    void theExampleOfTheReadmePrintsOneLine() throws Exception {
         Path project = copy("examples/standalone", "readme");
         String example = JavaExample.of(Image.ROOT.resolve("README.md")).code();
         Files.writeString(project.resolve("Hello.java"), example);
@@ -80,7 +80,7 @@ class SamplesIT {
     }
 
     @Test
-    void a_quarkus_application_keeps_its_data() throws Exception {
+    void aQuarkusApplicationKeepsItsData() throws Exception {
         Path project = copy("examples/quarkus", "quarkus");
         run("mvn -q package", project);
         for (int visit = 1; visit <= 2; visit++) {
@@ -93,7 +93,7 @@ class SamplesIT {
     }
 
     @Test
-    void two_spring_boot_instances_cooperate_and_one_outlives_the_other() throws Exception {
+    void twoSpringBootInstancesCooperateAndOneOutlivesTheOther() throws Exception {
         Path project = copy("examples/spring-boot", "spring");
         run("mvn -q package", project);
         String members = Shop.members("first", "second", "third");
@@ -152,7 +152,7 @@ class SamplesIT {
         for (String parent : List.of("modules/third-party", "modules")) {
             try (Stream<Path> folders = Files.list(Image.ROOT.resolve(parent))) {
                 folders.filter(it -> Files.exists(it.resolve("pom.xml")))
-.filter(it -> !it.endsWith("bom") && !it.endsWith("third-party"))
+                        .filter(it -> !it.endsWith("bom") && !it.endsWith("third-party"))
                         .map(it -> parent + "/" + it.getFileName())
                         .forEach(jars::add);
             }

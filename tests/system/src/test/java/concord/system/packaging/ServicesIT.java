@@ -1,9 +1,9 @@
 package concord.system.packaging;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import concord.image.Image;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ class ServicesIT {
     private static final String FOLDER = "META-INF/services/";
 
     @Test
-    void are_the_same_on_the_class_path() {
+    void areTheSameOnTheClassPath() {
         List<ModuleReference> providing =
                 ModuleFinder.of(Image.ROOT.resolve("jlink/target/modules")).findAll().stream()
                         .filter(it -> it.descriptor().name().startsWith("concord."))

@@ -1,11 +1,11 @@
 package concord.system.packaging;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static java.util.Objects.requireNonNull;
 
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
+import concord.testkit.ServerProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

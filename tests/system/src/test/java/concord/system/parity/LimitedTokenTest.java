@@ -15,8 +15,8 @@ import concord.core.auth.Permission;
 import concord.core.spi.Arrival;
 import concord.core.spi.TraceContext;
 import concord.testkit.Await;
-import concord.testkit.TestCluster;
 import concord.testkit.Served;
+import concord.testkit.TestCluster;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class LimitedTokenTest {
     }
 
     @Test
-    void does_what_it_may_within_its_prefix_and_nothing_beyond() throws Exception {
+    void doesWhatItMayWithinItsPrefixAndNothingBeyond() throws Exception {
         Settings settings = Settings.builder().set(Settings.AUTH_ENABLED, true).build();
         try (Concord member = Concord.inMemory(settings);
                 Served served = Served.over(member)) {
@@ -115,8 +115,7 @@ class LimitedTokenTest {
     }
 
     @Test
-    void revoked_on_one_member_it_is_refused_on_all_by_every_way(@TempDir Path directory)
-            throws Exception {
+    void revokedOnOneMemberItIsRefusedOnAllByEveryWay(@TempDir Path directory) throws Exception {
         Map<String, Served> servers = new TreeMap<>();
         Map<String, Door> doors = new TreeMap<>();
         try (TestCluster cluster =

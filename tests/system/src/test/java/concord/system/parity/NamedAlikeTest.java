@@ -74,7 +74,7 @@ class NamedAlikeTest {
                     "kv.txn ok 5");
 
     @Test
-    void inside_and_by_a_client() {
+    void insideAndByAClient() {
         Names inside = new Names();
         try (Concord concord =
                 Concord.inMemory(Settings.defaults(), List.of(inside), Surroundings.REAL)) {

@@ -68,7 +68,7 @@ class WaysInTest {
     }
 
     @Test
-    void are_alike() throws Exception {
+    void areAlike() throws Exception {
         IO.println("Random operations begin with -Dseed=" + seed);
         for (int round = 0; round < ROUNDS; round++) {
             try (Concord embedded = member();

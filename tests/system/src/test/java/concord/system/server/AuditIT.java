@@ -1,10 +1,10 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -84,7 +84,8 @@ class AuditIT {
         }
         ServerProcess.End whole = audit("verify");
         assertEquals(0, whole.code(), whole::toString);
-        ServerProcess.End first = audit("query", "--operation", "kv.put", "--order", "asc", "--limit=1");
+        ServerProcess.End first =
+                audit("query", "--operation", "kv.put", "--order", "asc", "--limit=1");
         assertTrue(first.out().contains("first at 1"), first::toString);
 
         changeTheFirstKey();

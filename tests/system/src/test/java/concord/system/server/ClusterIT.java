@@ -1,15 +1,15 @@
 package concord.system.server;
 
-import concord.image.HttpApi;
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.HttpApi;
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.ProcessCluster;
+import concord.testkit.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ class ClusterIT {
     @TempDir Path directory;
 
     @Test
-    void what_a_killed_leader_has_acknowledged_is_there_on_all_members() {
+    void whatAKilledLeaderHasAcknowledgedIsThereOnAllMembers() {
         try (ProcessCluster cluster = ProcessCluster.start(Image.CONCORD, 3, directory)) {
             String first = cluster.awaitLeader();
             put(cluster, first, "before", "1");
@@ -54,7 +54,7 @@ class ClusterIT {
     }
 
     @Test
-    void a_lost_member_is_replaced_and_the_doctor_sees_it() {
+    void aLostMemberIsReplacedAndTheDoctorSeesIt() {
         try (ProcessCluster cluster =
                 ProcessCluster.start(Image.CONCORD, 3, directory, List.of(CALM))) {
             cluster.awaitLeader();

@@ -1,10 +1,10 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -131,8 +131,9 @@ class CommandsIT {
     }
 
     @Test
-    void a_doctor_fails_with_what_is_wrong_and_where_nobody_answers() {
-        ServerProcess.End end = concord("http://127.0.0.1:1", List.of("doctor", "--http-port", "0"));
+    void aDoctorFailsWithWhatIsWrongAndWhereNobodyAnswers() {
+        ServerProcess.End end =
+                concord("http://127.0.0.1:1", List.of("doctor", "--http-port", "0"));
 
         assertEquals(1, end.code(), end::toString);
         assertEquals("", end.err());
@@ -145,7 +146,7 @@ class CommandsIT {
     }
 
     @Test
-    void a_load_that_is_ended_removes_its_keys() {
+    void aLoadThatIsEndedRemovesItsKeys() {
         try (ServerProcess bench =
                 ServerProcess.run(
                         Image.CONCORD,
@@ -173,7 +174,7 @@ class CommandsIT {
     }
 
     @Test
-    void what_was_exported_is_imported_again() throws IOException {
+    void whatWasExportedIsImportedAgain() throws IOException {
         concord(List.of("put", "moved/text", "a \"text\""));
         concord(List.of("put", "moved/bytes", "--raw", "bytes"));
         concord(List.of("put", "moved/soon", "1.0", "--ttl", "1h"));
@@ -211,7 +212,7 @@ class CommandsIT {
     }
 
     @Test
-    void an_argument_that_begins_with_an_at_sign_is_what_it_says() {
+    void anArgumentThatBeginsWithAnAtSignIsWhatItSays() {
         assertEquals(0, concord(List.of("put", "handle", "@@bob")).code());
         assertEquals("@@bob\n", concord(List.of("get", "handle")).out());
         concord(List.of("delete", "handle"));
@@ -225,7 +226,7 @@ class CommandsIT {
                 "'d=$(mktemp -d); cd \"$d\"; rmdir \"$d\"; \"$1\" version'|0|Concord",
             })
     @Tag("system")
-    void a_shell_is_not_always_in_order(String line, int code, String said) throws Exception {
+    void aShellIsNotAlwaysInOrder(String line, int code, String said) throws Exception {
         Process shell =
                 new ProcessBuilder("sh", "-c", line, "sh", Image.CONCORD.toString())
                         .redirectErrorStream(true)
@@ -244,7 +245,7 @@ class CommandsIT {
         "LC_ALL=xx_XX.UTF-8",
         "LC_ALL="
     })
-    void text_beyond_ascii_is_the_same_in_every_locale(String locale) throws Exception {
+    void textBeyondAsciiIsTheSameInEveryLocale(String locale) throws Exception {
         Process shell =
                 new ProcessBuilder(
                                 "sh",

@@ -1,7 +1,5 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,8 +12,10 @@ import concord.core.Range;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.Value;
+import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -73,7 +73,7 @@ class EtcdImportIT {
     }
 
     @Test
-    void does_not_replace_a_store_with_itself() {
+    void doesNotReplaceAStoreWithItself() {
         store.put("kept", 1);
         assertEnds(
                 concord("import --replace --from-etcd " + server.addresses().getLast()),
@@ -83,7 +83,7 @@ class EtcdImportIT {
     }
 
     @Test
-    void copies_bytes_and_leases_over_mutual_tls() throws Exception {
+    void copiesBytesAndLeasesOverMutualTls() throws Exception {
         assertEnds(concord("cert generate --out ."), 0, "");
         Etcdctl etcd = restartEtcd(port, true);
         String many =
@@ -118,7 +118,7 @@ class EtcdImportIT {
     }
 
     @Test
-    void follows_a_prefix_through_a_restart_and_catches_up_when_stopped() throws Exception {
+    void followsAPrefixThroughARestartAndCatchesUpWhenStopped() throws Exception {
         Etcdctl etcd = restartEtcd(port, false);
         etcd.run("put app/old v");
         etcd.run("user add root:secret");
@@ -143,7 +143,7 @@ class EtcdImportIT {
     }
 
     @Test
-    void copies_a_lease_with_a_negative_id() throws Exception {
+    void copiesALeaseWithANegativeId() throws Exception {
         Etcdctl etcd = restartEtcd(port, false);
         etcd.run("put first v");
         HttpRequest grant =
@@ -162,7 +162,7 @@ class EtcdImportIT {
     }
 
     @Test
-    void fails_if_a_missed_delete_was_compacted() throws Exception {
+    void failsIfAMissedDeleteWasCompacted() throws Exception {
         ServerProcess follower = follow(restartEtcd(port, false), "");
 
         Etcdctl unreachable = restartEtcd(ports.get(1), false);
@@ -175,7 +175,7 @@ class EtcdImportIT {
 
     @Test
     @Tag("long")
-    void renews_leases_while_etcd_is_unreachable() throws Exception {
+    void renewsLeasesWhileEtcdIsUnreachable() throws Exception {
         Etcdctl etcd = restartEtcd(port, false);
         follow(etcd, "");
         long lease = grant(etcd, 60);
@@ -220,7 +220,8 @@ class EtcdImportIT {
         Map<String, String> environment =
                 Map.of("CONCORD_ENDPOINT", server.address().toString(), "CONCORD_TIMEOUT", "1m");
         commands.add(
-                ServerProcess.run(Image.CONCORD, directory, environment, List.of(line.split(" ", -1))));
+                ServerProcess.run(
+                        Image.CONCORD, directory, environment, List.of(line.split(" ", -1))));
         return commands.getLast();
     }
 

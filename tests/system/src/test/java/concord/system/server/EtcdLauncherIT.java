@@ -1,12 +1,12 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,14 +44,14 @@ class EtcdLauncherIT {
     }
 
     @Test
-    void the_version_begins_as_etcds_does() {
+    void theVersionBeginsAsEtcdsDoes() {
         ServerProcess.End end = etcd(Map.of(), "-version").end();
         assertTrue(end.out().startsWith("etcd Version: 3.5.21\nConcord "), end::toString);
     }
 
     @Test
     @Tag("system")
-    void serves_etcdctl_over_mutual_tls_without_the_http_port() throws Exception {
+    void servesEtcdctlOverMutualTlsWithoutTheHttpPort() throws Exception {
         assertEquals(0, Image.concord(directory, "cert", "generate", "--out", ".").end().code());
         String flags =
                 """
@@ -94,7 +94,7 @@ class EtcdLauncherIT {
 
     @Test
     @Tag("system")
-    void starts_from_the_variables_of_a_unit_and_notifies_systemd() throws Exception {
+    void startsFromTheVariablesOfAUnitAndNotifiesSystemd() throws Exception {
         Process systemd =
                 new ProcessBuilder("python3", "-c", SYSTEMD).directory(directory.toFile()).start();
         Map<String, String> unit =

@@ -1,9 +1,9 @@
 package concord.system.server;
 
-import concord.image.Image;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.image.Image;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

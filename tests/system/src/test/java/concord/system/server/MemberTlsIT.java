@@ -1,12 +1,12 @@
 package concord.system.server;
 
-import concord.image.HttpApi;
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.HttpApi;
+import concord.image.Image;
 import concord.testkit.FreePorts;
+import concord.testkit.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ class MemberTlsIT {
     @TempDir Path directory;
 
     @Test
-    void members_meet_by_what_was_generated() throws Exception {
+    void membersMeetByWhatWasGenerated() throws Exception {
         try (ServerProcess generate = Image.concord(directory, "cert", "generate")) {
             assertEquals(0, generate.end().code(), () -> generate.end().err());
         }

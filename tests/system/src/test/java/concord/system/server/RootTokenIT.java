@@ -1,12 +1,12 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
 import concord.testkit.Await;
+import concord.testkit.ServerProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,7 +54,7 @@ class RootTokenIT {
     }
 
     @Test
-    void is_in_a_file_for_its_owner_alone() throws Exception {
+    void isInAFileForItsOwnerAlone() throws Exception {
         Path file = directory.resolve("data/root-token");
         try (ServerProcess server = start(Map.of())) {
             server.banner();
@@ -68,7 +68,7 @@ class RootTokenIT {
     }
 
     @Test
-    void is_the_one_of_the_environment_without_quotes_and_line_end() throws Exception {
+    void isTheOneOfTheEnvironmentWithoutQuotesAndLineEnd() throws Exception {
         String chosen = "0123456789abcdef0123456789abcdef";
         try (ServerProcess server = start(Map.of("CONCORD_ROOT_TOKEN", '"' + chosen + "\"\r"))) {
             awaitAccepted(server, chosen);
@@ -77,7 +77,7 @@ class RootTokenIT {
     }
 
     @Test
-    void that_is_easy_to_guess_stops_the_start() {
+    void thatIsEasyToGuessStopsTheStart() {
         try (ServerProcess server = start(Map.of("CONCORD_ROOT_TOKEN", "admin"))) {
             ServerProcess.End end = server.end();
             assertEquals(1, end.code());

@@ -1,8 +1,8 @@
 package concord.system.server;
 
-import concord.image.Image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.image.Image;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

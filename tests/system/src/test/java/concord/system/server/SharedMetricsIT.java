@@ -1,12 +1,12 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
 import concord.testkit.Await;
+import concord.testkit.ServerProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -40,7 +40,7 @@ class SharedMetricsIT {
     }
 
     @Test
-    void prometheus_sees_them_with_a_token() {
+    void prometheusSeesThemWithAToken() {
         try (ServerProcess server =
                 ServerProcess.run(
                         Image.CONCORD,

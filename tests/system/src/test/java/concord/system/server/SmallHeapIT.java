@@ -1,12 +1,12 @@
 package concord.system.server;
 
-import concord.image.HttpApi;
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.HttpApi;
+import concord.image.Image;
 import concord.testkit.Await;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -60,7 +60,7 @@ class SmallHeapIT {
     }
 
     @Test
-    void it_refuses_what_does_not_fit_and_goes_on() {
+    void itRefusesWhatDoesNotFitAndGoesOn() {
         int accepted;
         try (ServerProcess server = start("128m");
                 HttpApi api = new HttpApi(server.address())) {
@@ -79,7 +79,7 @@ class SmallHeapIT {
     }
 
     @Test
-    void two_clients_write_the_largest_values_beside_idle_watches() throws IOException {
+    void twoClientsWriteTheLargestValuesBesideIdleWatches() throws IOException {
         byte[] raw = new byte[VALUE_MAX_BYTES];
         new Random(1).nextBytes(raw);
         String json = '"' + HexFormat.of().formatHex(raw, 0, VALUE_MAX_BYTES / 2 - 1) + '"';
@@ -118,7 +118,7 @@ class SmallHeapIT {
     }
 
     @Test
-    void data_that_do_not_fit_end_the_start_and_tell_what_they_need() {
+    void dataThatDoNotFitEndTheStartAndTellWhatTheyNeed() {
         try (ServerProcess server = start("256m");
                 HttpApi api = new HttpApi(server.address())) {
             fill(api);

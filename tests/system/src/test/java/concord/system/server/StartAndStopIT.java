@@ -1,11 +1,11 @@
 package concord.system.server;
 
-import concord.image.HttpApi;
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.HttpApi;
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class StartAndStopIT {
     @TempDir Path directory;
 
     @Test
-    void what_was_put_is_there_after_a_stop_and_a_start() {
+    void whatWasPutIsThereAfterAStopAndAStart() {
         try (ServerProcess server = Image.start(directory);
                 HttpApi api = new HttpApi(server.address())) {
             assertEquals(200, api.put("kept/a", "{\"n\":1}").status());
@@ -41,7 +41,7 @@ class StartAndStopIT {
     }
 
     @Test
-    void the_banner_says_what_runs_where_and_how_it_is_stopped() {
+    void theBannerSaysWhatRunsWhereAndHowItIsStopped() {
         try (ServerProcess server = Image.start(directory)) {
             assertEquals(
                     """
@@ -60,7 +60,7 @@ class StartAndStopIT {
 
     /// Not an error: root in a container commonly writes to a volume of the host's user.
     @Test
-    void a_start_on_the_data_of_another_user_warns() throws IOException {
+    void aStartOnTheDataOfAnotherUserWarns() throws IOException {
         Files.setOwner(
                 Files.createDirectory(directory.resolve("data")),
                 directory
@@ -77,7 +77,7 @@ class StartAndStopIT {
 
     /// The JVM and gRPC each cache DNS results, controlled by separate properties.
     @Test
-    void the_address_of_another_member_is_forgotten_within_seconds() {
+    void theAddressOfAnotherMemberIsForgottenWithinSeconds() {
         try (ServerProcess server = Image.start(directory)) {
             server.banner();
             List<String> options =
@@ -92,7 +92,7 @@ class StartAndStopIT {
     }
 
     @Test
-    void the_log_is_on_stderr_and_tells_of_its_life() {
+    void theLogIsOnStderrAndTellsOfItsLife() {
         try (ServerProcess server = Image.start(directory)) {
             server.banner();
             ServerProcess.End end = server.terminate().end();
@@ -116,7 +116,7 @@ class StartAndStopIT {
     }
 
     @Test
-    void a_server_stops_within_five_seconds_and_with_exit_code_0_also_under_requests() {
+    void aServerStopsWithinFiveSecondsAndWithExitCode0AlsoUnderRequests() {
         // A busy machine may hold up one stop, and not each of them.
         Duration shortest = timeToStop();
         for (int i = 0; i < 4 && shortest.compareTo(GRACE) >= 0; i++) {
@@ -136,13 +136,14 @@ class StartAndStopIT {
     }
 
     @Test
-    void the_launcher_may_be_linked_to_from_anywhere() throws Exception {
+    void theLauncherMayBeLinkedToFromAnywhere() throws Exception {
         Files.createDirectory(directory.resolve("bin"));
         Path absolute = Files.createSymbolicLink(directory.resolve("absolute"), Image.CONCORD);
         Path relative =
                 Files.createSymbolicLink(directory.resolve("bin/concord"), Path.of("../absolute"));
         for (Path link : List.of(relative, absolute)) {
-            try (ServerProcess version = ServerProcess.run(link, directory, Map.of(), List.of("version"))) {
+            try (ServerProcess version =
+                    ServerProcess.run(link, directory, Map.of(), List.of("version"))) {
                 ServerProcess.End end = version.end();
                 assertEquals(0, end.code(), end.err());
                 assertTrue(end.out().startsWith("Concord "), end.out());
@@ -153,7 +154,7 @@ class StartAndStopIT {
     }
 
     @Test
-    void settings_come_from_the_file_the_environment_and_options() throws Exception {
+    void settingsComeFromTheFileTheEnvironmentAndOptions() throws Exception {
         Files.writeString(
                 directory.resolve("concord.yaml"), "node.id: file\ncluster: {name: file}\n");
         try (ServerProcess server =

@@ -1,10 +1,10 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class StartErrorsIT {
     }
 
     @Test
-    void the_port_is_in_use() throws Exception {
+    void thePortIsInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             String port = Integer.toString(taken.getLocalPort());
 
@@ -60,7 +60,7 @@ class StartErrorsIT {
     }
 
     @Test
-    void the_data_directory_is_locked() {
+    void theDataDirectoryIsLocked() {
         try (ServerProcess first = Image.start(directory)) {
             first.banner();
 
@@ -73,7 +73,7 @@ class StartErrorsIT {
     }
 
     @Test
-    void the_data_directory_is_a_file() throws Exception {
+    void theDataDirectoryIsAFile() throws Exception {
         Files.writeString(directory.resolve("data"), "");
 
         assertEquals(
@@ -83,7 +83,7 @@ class StartErrorsIT {
     }
 
     @Test
-    void the_data_belongs_to_another_member() {
+    void theDataBelongsToAnotherMember() {
         try (ServerProcess first = Image.start(directory)) {
             first.banner();
             first.terminate().end();
@@ -96,7 +96,7 @@ class StartErrorsIT {
     }
 
     @Test
-    void settings_are_wrong() throws Exception {
+    void settingsAreWrong() throws Exception {
         Files.writeString(directory.resolve("concord.yaml"), "http:\n  prot: 4000\n");
 
         assertEquals(

@@ -1,11 +1,11 @@
 package concord.system.server;
 
-import concord.image.Image;
-import concord.testkit.ServerProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.image.Image;
+import concord.testkit.ServerProcess;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ class TerminalIT {
     }
 
     @Test
-    void people_get_tables_and_programs_get_json() {
+    void peopleGetTablesAndProgramsGetJson() {
         screen.run(0, "concord put 'people/ann' '{\"age\": 31}'");
         screen.run(0, "concord put 'people/jürgen' '{\"age\": 7}'");
 
@@ -85,7 +85,7 @@ class TerminalIT {
     }
 
     @Test
-    void what_moves_the_cursor_is_shown_and_not_obeyed() {
+    void whatMovesTheCursorIsShownAndNotObeyed() {
         screen.run(0, "concord put \"$(printf 'odd/\\033[2Jkey')\" 1");
 
         String table = screen.run(0, "concord list --prefix odd/");
@@ -94,7 +94,7 @@ class TerminalIT {
     }
 
     @Test
-    void a_watch_shows_changes_as_they_come_until_ctrl_c() {
+    void aWatchShowsChangesAsTheyComeUntilCtrlC() {
         screen.begin("concord watch --prefix live/");
         screen.awaitShown("(?m)^waiting for changes; press Ctrl-C to stop$");
 
@@ -109,7 +109,7 @@ class TerminalIT {
     }
 
     @Test
-    void long_work_shows_how_far_it_is_and_clears_it_away() throws Exception {
+    void longWorkShowsHowFarItIsAndClearsItAway() throws Exception {
         Path file = directory.resolve("many.jsonl");
         write(file);
 
@@ -139,7 +139,7 @@ class TerminalIT {
     }
 
     @Test
-    void a_server_at_work_is_waited_for_by_seconds() throws Exception {
+    void aServerAtWorkIsWaitedForBySeconds() throws Exception {
         signal("STOP");
         try {
             screen.begin("concord backup create");
@@ -152,7 +152,7 @@ class TerminalIT {
     }
 
     @Test
-    void a_restore_asks_before_it_replaces_everything() {
+    void aRestoreAsksBeforeItReplacesEverything() {
         screen.run(0, "concord put kept/1 before");
         String made = screen.run(0, "concord backup create");
         Matcher name = Pattern.compile("^(\\S+): revision").matcher(made);
@@ -182,7 +182,7 @@ class TerminalIT {
     }
 
     @Test
-    void errors_are_no_output() {
+    void errorsAreNoOutput() {
         String nobody = "concord get a --endpoint http://127.0.0.1:1";
 
         String said = screen.run(1, nobody + " >said");

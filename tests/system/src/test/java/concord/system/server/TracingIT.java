@@ -75,7 +75,7 @@ class TracingIT {
     }
 
     @Test
-    void a_put_that_a_follower_is_asked_for_is_one_trace_of_two_members() throws Exception {
+    void aPutThatAFollowerIsAskedForIsOneTraceOfTwoMembers() throws Exception {
         try (TraceSink sink = new TraceSink();
                 ProcessCluster cluster =
                         ProcessCluster.start(
@@ -145,7 +145,7 @@ class TracingIT {
     }
 
     @Test
-    void the_page_shows_what_comes_of_a_put() throws Exception {
+    void thePageShowsWhatComesOfAPut() throws Exception {
         Path page = ROOT.resolve("docs/tracing.md");
         List<ShellExample> examples = ShellExample.of(page);
         String start = "./concord start ";

@@ -31,7 +31,7 @@ class ImportCirclesTest {
             Pattern.compile("^import (?:static )?([\\w.]+);", Pattern.MULTILINE);
 
     @Test
-    void between_files() throws IOException {
+    void betweenFiles() throws IOException {
         assertEquals(
                 Set.of(
                         // Released methods hand a Concord to observers and servers, and take
@@ -48,10 +48,10 @@ class ImportCirclesTest {
                 circles(imports()));
     }
 
-    /// The root package of `core` holds both the entry point, which uses the subpackages,
-    /// and the types that those use.
+    /// The root package of `core` holds both the entry point, which uses the subpackages, and the
+    /// types that those use.
     @Test
-    void between_packages() throws IOException {
+    void betweenPackages() throws IOException {
         assertEquals(
                 Set.of(
                         names(
@@ -64,7 +64,7 @@ class ImportCirclesTest {
 
     /// Finds the new circles that those through the root package would hide.
     @Test
-    void between_packages_below_the_root() throws IOException {
+    void betweenPackagesBelowTheRoot() throws IOException {
         Map<String, Set<String>> imports = packageImports();
         imports.keySet().removeAll(names("core"));
         assertEquals(Set.of(names("core.audit core.auth core.spi core.value")), circles(imports));

@@ -30,10 +30,11 @@ import org.junit.jupiter.api.Test;
 /// ```
 class ModuleGraphTest {
     private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
-    private static final Path GOLDEN = ROOT.resolve("tests/system/src/test/golden/module-graph.txt");
+    private static final Path GOLDEN =
+            ROOT.resolve("tests/system/src/test/golden/module-graph.txt");
 
     @Test
-    void is_the_one_that_was_agreed_on() throws IOException {
+    void isTheOneThatWasAgreedOn() throws IOException {
         String graph =
                 ourModules().stream().map(ModuleGraphTest::text).collect(Collectors.joining("\n"));
         if (Boolean.getBoolean("golden.update")) {
@@ -49,7 +50,7 @@ class ModuleGraphTest {
     }
 
     @Test
-    void names_each_module_after_its_folder() throws IOException {
+    void namesEachModuleAfterItsFolder() throws IOException {
         for (Path folder : foldersOfModules()) {
             assertEquals(folder.getFileName().toString(), descriptor(folder).name());
         }

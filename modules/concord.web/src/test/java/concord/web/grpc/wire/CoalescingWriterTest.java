@@ -72,7 +72,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void what_comes_during_a_write_is_one_write_in_the_order_in_which_it_came() {
+    void whatComesDuringAWriteIsOneWriteInTheOrderInWhichItCame() {
         writes.writeNow(text("a"));
         awaitBegun(1);
         writes.writeNow(text("b"));
@@ -85,7 +85,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void who_writes_waits_for_room() throws Exception {
+    void whoWritesWaitsForRoom() throws Exception {
         writes.writeNow(text("a"));
         awaitBegun(1);
         writes.writeNow(BufferData.create(new byte[CoalescingWriter.ROOM_BYTES]));
@@ -105,7 +105,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void a_write_that_fails_is_told_to_all_who_write_afterwards() {
+    void aWriteThatFailsIsToldToAllWhoWriteAfterwards() {
         socket.broken = true;
         socket.let.release();
         writes.writeNow(text("a"));
@@ -122,7 +122,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void nothing_is_taken_after_the_close() {
+    void nothingIsTakenAfterTheClose() {
         writes.close();
         assertThrows(UncheckedIOException.class, () -> writes.writeNow(text("a")));
         assertFalse(socket.let.hasQueuedThreads());

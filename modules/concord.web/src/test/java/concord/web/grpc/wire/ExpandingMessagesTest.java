@@ -43,7 +43,7 @@ class ExpandingMessagesTest {
     }
 
     @Test
-    void the_items_of_all_lists_count_together() {
+    void theItemsOfAllListsCountTogether() {
         TxnRequest most = compares(300_000, Condition.getDefaultInstance());
 
         assertEquals(
@@ -54,7 +54,7 @@ class ExpandingMessagesTest {
     }
 
     @Test
-    void packed_items_count() {
+    void packedItemsCount() {
         ByteString watch =
                 WatchRequest.newBuilder()
                         .addAllTypes(nCopies(300_001, Event.Type.forNumber(1)))
@@ -67,7 +67,7 @@ class ExpandingMessagesTest {
     }
 
     @Test
-    void nested_messages_count() {
+    void nestedMessagesCount() {
         Condition chain = Condition.getDefaultInstance();
         for (int i = 0; i < 30; i++) {
             chain =
@@ -80,14 +80,14 @@ class ExpandingMessagesTest {
     }
 
     @Test
-    void predicates_are_measured_before_they_are_parsed() {
+    void predicatesAreMeasuredBeforeTheyAreParsed() {
         refused(
                 "predicates and search texts of the request are too long",
                 compares(3, Condition.newBuilder().setWhere("x".repeat(400_000)).build()));
     }
 
     @Test
-    void unknown_fields_are_not_kept() {
+    void unknownFieldsAreNotKept() {
         ByteString unknown = ByteString.copyFrom(new byte[] {15 << 3, 1});
 
         assertEquals(TxnRequest.getDefaultInstance(), parsed(KvGrpc.getTxnMethod(), unknown));

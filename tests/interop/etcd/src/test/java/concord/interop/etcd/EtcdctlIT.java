@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class EtcdctlIT {
 
     @Test
-    void a_session_prints_the_same_with_concord_as_with_etcd() throws Exception {
+    void aSessionPrintsTheSameWithConcordAsWithEtcd() throws Exception {
         String output = Scripts.run("./run", "etcdctl");
         assertTrue(output.contains("97 commands gave the same output"), output);
     }

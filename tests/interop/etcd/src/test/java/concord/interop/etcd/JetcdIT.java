@@ -71,7 +71,7 @@ class JetcdIT {
     }
 
     @Test
-    void a_range_is_sorted_limited_deleted_and_read_in_the_past() throws Exception {
+    void aRangeIsSortedLimitedDeletedAndReadInThePast() throws Exception {
         put("r/a", "2");
         put("r/b", "3");
         long revision = put("r/c", "1");
@@ -94,7 +94,7 @@ class JetcdIT {
     }
 
     @Test
-    void a_nested_transaction_compares_the_state_before_any_write() throws Exception {
+    void aNestedTransactionComparesTheStateBeforeAnyWrite() throws Exception {
         Cmp unchanged = new Cmp(bytes("t/a"), Cmp.Op.EQUAL, CmpTarget.modRevision(put("t/a", "1")));
         Op nested =
                 Op.txn(
@@ -113,7 +113,7 @@ class JetcdIT {
     }
 
     @Test
-    void a_lease_is_renewed_and_revoked_with_its_keys() throws Exception {
+    void aLeaseIsRenewedAndRevokedWithItsKeys() throws Exception {
         long id = lease(600);
         kv.put(bytes("l/a"), bytes("1"), PutOption.builder().withLeaseId(id).build()).get();
         assertEquals(600, leases.keepAliveOnce(id).get().getTTL());
@@ -128,7 +128,7 @@ class JetcdIT {
     }
 
     @Test
-    void a_watch_replays_history_and_continues_with_new_changes() throws Exception {
+    void aWatchReplaysHistoryAndContinuesWithNewChanges() throws Exception {
         try (var _ = watch("w/", put("w/a", "1"))) {
             assertEquals("w/a=1", text(next().getKeyValue()));
             put("elsewhere", "1");
@@ -142,7 +142,7 @@ class JetcdIT {
     }
 
     @Test
-    void a_watch_of_compacted_history_fails_with_the_oldest_revision() throws Exception {
+    void aWatchOfCompactedHistoryFailsWithTheOldestRevision() throws Exception {
         long gone = put("c/a", "1");
         long oldest = put("c/a", "2");
         kv.compact(oldest).get();
@@ -153,7 +153,7 @@ class JetcdIT {
     }
 
     @Test
-    void a_lock_passes_to_the_waiter_when_it_is_released() throws Exception {
+    void aLockPassesToTheWaiterWhenItIsReleased() throws Exception {
         Lock locks = client.getLockClient();
         ByteSequence held = locks.lock(bytes("lock"), lease(600)).get().getKey();
         try (var _ = watch("lock/", put("elsewhere", "2"))) {
@@ -167,7 +167,7 @@ class JetcdIT {
     }
 
     @Test
-    void an_abandoned_lock_call_leaves_the_queue_unless_it_was_retried() throws Exception {
+    void anAbandonedLockCallLeavesTheQueueUnlessItWasRetried() throws Exception {
         ByteSequence name = bytes("retried");
         Lock locks = client.getLockClient();
         ByteSequence held = locks.lock(name, lease(600)).get().getKey();

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The tests in `tests/interop/node`, which Node.js runs against the image: a browser, and what it can
-/// do.
+/// The tests in `tests/interop/node`, which Node.js runs against the image: a browser, and what it
+/// can do.
 @Tag("long")
 @Tag("system")
 class NodeIT {
@@ -20,7 +20,7 @@ class NodeIT {
             Path.of(System.getProperty("concord.root", ".."), "tests/interop/node");
 
     @Test
-    void clients_of_node_get_along_with_the_image() throws Exception {
+    void clientsOfNodeGetAlongWithTheImage() throws Exception {
         run("npm", "ci", "--no-audit", "--no-fund");
         run("npm", "test");
     }
