@@ -66,8 +66,6 @@ record HttpVictim(Path data, Path log) implements Victim {
                     () -> "the end of the server, after " + e,
                     Duration.ofSeconds(10),
                     () -> !server.isAlive());
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
         }
     }
 }

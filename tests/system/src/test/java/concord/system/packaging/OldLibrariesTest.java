@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Timestamp;
+import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Store;
 import concord.core.Value;
