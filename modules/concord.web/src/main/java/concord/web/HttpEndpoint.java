@@ -40,7 +40,7 @@ public final class HttpEndpoint implements Endpoint {
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int FRAME_MAX_BYTES = 512 << 10;
 
-    static final Patience PATIENCE =
+    public static final Patience PATIENCE =
             new Patience(
                     Duration.ofMinutes(5),
                     Duration.ofSeconds(30),
@@ -61,10 +61,10 @@ public final class HttpEndpoint implements Endpoint {
     /// @param checkPeriod how often the timeouts are checked
     /// @param stall how long a transfer may stand still while others need its memory; less than the
     ///   five seconds that clients commonly wait
-    record Patience(
+    public record Patience(
             Duration idle, Duration head, Duration body, Duration checkPeriod, Duration stall) {
 
-        Patience(Duration idle, Duration head, Duration body, Duration checkPeriod) {
+        public Patience(Duration idle, Duration head, Duration body, Duration checkPeriod) {
             this(idle, head, body, checkPeriod, Duration.ofSeconds(3));
         }
     }
@@ -91,12 +91,12 @@ public final class HttpEndpoint implements Endpoint {
     /// Starts to serve a store.
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
-    static HttpEndpoint start(Settings settings, Concord concord) {
+    public static HttpEndpoint start(Settings settings, Concord concord) {
         return start(settings, concord, PATIENCE);
     }
 
     /// Starts to serve a store with the given timeouts.
-    static HttpEndpoint start(Settings settings, Concord concord, Patience patience) {
+    public static HttpEndpoint start(Settings settings, Concord concord, Patience patience) {
         return start(
                 settings,
                 address(settings),
@@ -168,7 +168,7 @@ public final class HttpEndpoint implements Endpoint {
     /// Starts to serve these routes and these calls.
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
-    static HttpEndpoint start(
+    public static HttpEndpoint start(
             Settings settings,
             List<Route> table,
             MethodTable calls,
@@ -296,12 +296,12 @@ public final class HttpEndpoint implements Endpoint {
     }
 
     /// The number of running gRPC calls.
-    int calls() {
+    public int calls() {
         return grpc.calls();
     }
 
     /// The request bytes held in memory.
-    long heldBytes() {
+    public long heldBytes() {
         return room.heldBytes();
     }
 

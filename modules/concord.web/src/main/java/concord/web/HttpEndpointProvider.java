@@ -28,7 +28,7 @@ public final class HttpEndpointProvider implements EndpointProvider {
                     "The address that the HTTP server listens on.");
 
     /// `http.port`: the port to listen on.
-    static final Setting<Integer> PORT =
+    public static final Setting<Integer> PORT =
             Setting.number(
                     "http.port",
                     4000,
@@ -38,7 +38,7 @@ public final class HttpEndpointProvider implements EndpointProvider {
 
     /// `http.connections-max`: the connection limit. Helidon's listener stops permanently if the
     /// process runs out of file descriptors, so excess connections are refused.
-    static final Setting<Integer> CONNECTIONS_MAX =
+    public static final Setting<Integer> CONNECTIONS_MAX =
             Setting.number(
                     "http.connections-max",
                     10_000,
@@ -51,7 +51,7 @@ public final class HttpEndpointProvider implements EndpointProvider {
 
     /// `limits.requests-max-bytes`: the memory limit for all requests together. Writing a value to
     /// the log takes about four times its size, so the default is a small part of the heap.
-    static final Setting<Long> REQUESTS_MAX_BYTES =
+    public static final Setting<Long> REQUESTS_MAX_BYTES =
             Setting.sizeOfHeap(
                     "limits.requests-max-bytes",
                     6,

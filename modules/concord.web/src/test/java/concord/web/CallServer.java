@@ -26,32 +26,32 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.function.Executable;
 
 /// A server on any port over a member in memory, and the channel of a client of grpc-java.
-final class CallServer implements AutoCloseable {
+public final class CallServer implements AutoCloseable {
 
     private final Concord concord;
     private final HttpEndpoint endpoint;
     private final ManagedChannel channel;
 
-    CallServer() {
+    public CallServer() {
         this(Settings.defaults());
     }
 
-    CallServer(Settings settings, Observer... observers) {
+    public CallServer(Settings settings, Observer... observers) {
         concord = Concord.inMemory(anyPort(settings), List.of(observers), Surroundings.REAL);
         endpoint = HttpEndpoint.start(concord.settings(), concord);
         channel = channel();
     }
 
     /// A server of these calls alone.
-    CallServer(List<Method<?, ?>> calls) {
+    public CallServer(List<Method<?, ?>> calls) {
         this(Settings.defaults(), calls);
     }
 
-    CallServer(Settings settings, List<Method<?, ?>> calls) {
+    public CallServer(Settings settings, List<Method<?, ?>> calls) {
         this(settings, _ -> new MethodTable(calls, List.of()));
     }
 
-    CallServer(Settings settings, Function<Concord, MethodTable> calls) {
+    public CallServer(Settings settings, Function<Concord, MethodTable> calls) {
         concord = Concord.inMemory(anyPort(settings));
         endpoint =
                 HttpEndpoint.start(
@@ -68,29 +68,29 @@ final class CallServer implements AutoCloseable {
     }
 
     /// One more channel.
-    ManagedChannel channel() {
+    public ManagedChannel channel() {
         return builder(endpoint.address()).usePlaintext().build();
     }
 
-    static NettyChannelBuilder builder(String address) {
+    public static NettyChannelBuilder builder(String address) {
         URI uri = URI.create(address);
         return NettyChannelBuilder.forAddress(uri.getHost(), uri.getPort());
     }
 
-    Concord concord() {
+    public Concord concord() {
         return concord;
     }
 
-    HttpEndpoint endpoint() {
+    public HttpEndpoint endpoint() {
         return endpoint;
     }
 
-    ManagedChannel client() {
+    public ManagedChannel client() {
         return channel;
     }
 
     /// Returns a channel that sends a token.
-    Channel client(String token) {
+    public Channel client(String token) {
         Metadata metadata = new Metadata();
         metadata.put(
                 Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
@@ -100,28 +100,29 @@ final class CallServer implements AutoCloseable {
     }
 
     /// How many watches the store has.
-    int watchers() {
+    public int watchers() {
         return concord.vitals().watchers();
     }
 
-    static ByteString bytes(String text) {
+    public static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
     }
 
-    static Value json(String text) {
+    public static Value json(String text) {
         return Value.newBuilder().setJson(text).build();
     }
 
-    static PutRequest put(String key, String json) {
+    public static PutRequest put(String key, String json) {
         return PutRequest.newBuilder().setKey(bytes(key)).setValue(json(json)).build();
     }
 
-    static String text(Entry entry) {
+    public static String text(Entry entry) {
         return entry.getKey().toStringUtf8() + "=" + entry.getValue().getJson();
     }
 
     /// Asserts that a call ends with a status, a code and a message.
-    static Metadata refused(Status.Code status, String code, String message, Executable call) {
+    public static Metadata refused(
+            Status.Code status, String code, String message, Executable call) {
         StatusRuntimeException e = Assertions.assertThrows(StatusRuntimeException.class, call);
         Assertions.assertEquals(status, e.getStatus().getCode(), () -> e.toString());
         Metadata trailers = e.getTrailers();
@@ -132,7 +133,7 @@ final class CallServer implements AutoCloseable {
         return trailers;
     }
 
-    static String trailer(Metadata trailers, String name) {
+    public static String trailer(Metadata trailers, String name) {
         return String.valueOf(
                 trailers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
     }

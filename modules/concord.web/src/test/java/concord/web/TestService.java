@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.WrappersProto;
+import concord.web.grpc.wire.FrameClient;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
@@ -18,46 +19,49 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// The service `test.Texts`, whose messages are texts, with the methods that a test gives it.
-record TestService(Consumer<Routing> methods) implements GrpcService {
+public record TestService(Consumer<Routing> methods) implements GrpcService {
 
-    static final MethodDescriptor<StringValue, StringValue> ONE = method("One", MethodType.UNARY);
-    static final MethodDescriptor<StringValue, StringValue> MANY =
+    public static final MethodDescriptor<StringValue, StringValue> ONE =
+            method("One", MethodType.UNARY);
+    public static final MethodDescriptor<StringValue, StringValue> MANY =
             method("Many", MethodType.SERVER_STREAMING);
-    static final MethodDescriptor<StringValue, StringValue> BOTH =
+    public static final MethodDescriptor<StringValue, StringValue> BOTH =
             method("Both", MethodType.BIDI_STREAMING);
 
     private static final FileDescriptor PROTO = file();
 
-    static TestService one(ServerCalls.UnaryMethod<StringValue, StringValue> method) {
+    public static TestService one(ServerCalls.UnaryMethod<StringValue, StringValue> method) {
         return new TestService(routing -> routing.unary("One", method));
     }
 
-    static TestService many(ServerCalls.ServerStreamingMethod<StringValue, StringValue> method) {
+    public static TestService many(
+            ServerCalls.ServerStreamingMethod<StringValue, StringValue> method) {
         return new TestService(routing -> routing.serverStream("Many", method));
     }
 
-    static TestService both(ServerCalls.BidiStreamingMethod<StringValue, StringValue> method) {
+    public static TestService both(
+            ServerCalls.BidiStreamingMethod<StringValue, StringValue> method) {
         return new TestService(routing -> routing.bidi("Both", method));
     }
 
     /// Answers a unary call with its request.
-    static void echo(StringValue request, StreamObserver<StringValue> response) {
+    public static void echo(StringValue request, StreamObserver<StringValue> response) {
         response.onNext(request);
         response.onCompleted();
     }
 
     /// Calls [#ONE].
-    static String call(Channel channel, String text) {
+    public static String call(Channel channel, String text) {
         return ClientCalls.blockingUnaryCall(
                         channel, ONE, CallOptions.DEFAULT, StringValue.of(text))
                 .getValue();
     }
 
-    static String path(MethodDescriptor<?, ?> method) {
+    public static String path(MethodDescriptor<?, ?> method) {
         return "/" + method.getFullMethodName();
     }
 
-    static byte[] framed(String text) {
+    public static byte[] framed(String text) {
         return FrameClient.framed(StringValue.of(text).toByteArray());
     }
 

@@ -175,7 +175,12 @@ class ManualTest {
     }
 
     private static List<Path> pages() {
-        return Stream.concat(files(Image.ROOT, 2, ".md"), files(DOCS, 2, ".md"))
+        return Stream.of(
+                        files(Image.ROOT, 2, ".md"),
+                        files(DOCS, 2, ".md"),
+                        files(Image.ROOT.resolve("tests"), 3, ".md"))
+                .flatMap(pages -> pages)
+                .filter(page -> !page.toString().contains("/target/"))
                 .distinct()
                 .toList();
     }
