@@ -425,7 +425,7 @@
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
-              <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
+              <project.root>${maven.multiModuleProjectDirectory}</project.root>
               <golden.update>${golden.update}</golden.update>
             </systemPropertyVariables>
             <properties>
@@ -447,7 +447,7 @@
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
-              <concord.root>${maven.multiModuleProjectDirectory}</concord.root>
+              <project.root>${maven.multiModuleProjectDirectory}</project.root>
               <golden.update>${golden.update}</golden.update>
             </systemPropertyVariables>
             <environmentVariables>

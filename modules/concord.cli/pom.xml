@@ -16,6 +16,7 @@
 
   <properties>
     <java.release>${build.release}</java.release>
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -14,6 +14,10 @@
   <name>Concord test kit</name>
   <description>Test support for Concord and its users: contract tests, clusters, faults and clocks</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.concord</groupId>

@@ -10,7 +10,7 @@ import java.util.Map;
 public final class Image {
 
     /// The root of the project.
-    public static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
+    public static final Path ROOT = Path.of(System.getProperty("project.root", ".."));
 
     /// The image.
     public static final Path PATH = ROOT.resolve("jlink/target/image").toAbsolutePath();

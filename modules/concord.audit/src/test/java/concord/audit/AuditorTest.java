@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AuditorTest {
 
     private static final Path DOCUMENT =
-            Path.of(System.getProperty("concord.root", "../.."), "docs", "audit.md");
+            Path.of(System.getProperty("project.root", "../.."), "docs", "audit.md");
 
     @TempDir Path directory;
 

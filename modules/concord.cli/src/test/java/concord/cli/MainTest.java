@@ -84,11 +84,10 @@ class MainTest {
 
         String help = out().replaceAll("\\s+", " ");
         for (Setting<?> setting : Settings.known()) {
-            assertTrue(help.contains(setting.option() + "=VALUE " + setting.description()), help);
+            assertTrue(help.contains(setting.option() + "=VALUE " + setting.description()), setting.name());
             assertTrue(
                     help.contains(
-                            "Default: " + setting.defaultText() + "; " + setting.allowed() + "."),
-                    help);
+                            "Default: " + setting.defaultText() + "; " + setting.allowed() + "."), setting.name());
         }
     }
 
@@ -217,8 +216,8 @@ class MainTest {
     void aRecoveryThatIsRefusedSaysWhy() {
         assertEquals(ExitCode.FAILED, concord("cluster", "recover", "--lost", "n2,n3"));
 
-        assertTrue(
-                err().startsWith("concord: recovery failed: no durable engine is linked"), err());
+        assertTrue(err().startsWith("concord: recovery failed: data.dir "), err());
+        assertTrue(err().contains("has never been in a cluster"), err());
         assertEquals("", out());
     }
 

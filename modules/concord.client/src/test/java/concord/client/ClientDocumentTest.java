@@ -19,7 +19,7 @@ class ClientDocumentTest {
 
     @Test
     void theExamplesDoWhatThePageSays(@TempDir Path directory) throws Exception {
-        Path page = Path.of(System.getProperty("concord.root"), "docs", "client.md");
+        Path page = Path.of(System.getProperty("project.root"), "docs", "client.md");
         JavaExample example = JavaExample.of(page);
         String program = example.code().replace("\"http://127.0.0.1:4000\"", "server");
         try (Concord concord = Concord.inMemory();

@@ -1,5 +1,6 @@
 package concord.raft;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members come and go while others write.
+@Tag("long")
 class ClusterMembershipTest {
 
     /// Keeps a busy machine from causing an election during a call.

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupDocumentTest {
 
     private static final Path DOCUMENT =
-            Path.of(System.getProperty("concord.root", "../.."), "docs", "backup.md");
+            Path.of(System.getProperty("project.root", "../.."), "docs", "backup.md");
 
     @Test
     void showsWhatTheServerDoes(@TempDir Path directory) throws Exception {

@@ -1,5 +1,6 @@
 package concord.web;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The members of a real cluster, shown and changed over HTTP.
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class ClusterMembersTest {
 
     private static final String MEMBERS = "/cluster/members";

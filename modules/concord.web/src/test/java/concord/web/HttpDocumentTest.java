@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HttpDocumentTest {
 
     private static final Path DOCUMENT =
-            Path.of(System.getProperty("concord.root", "../.."), "docs", "http.md");
+            Path.of(System.getProperty("project.root", "../.."), "docs", "http.md");
 
     @TempDir private Path directory;
 

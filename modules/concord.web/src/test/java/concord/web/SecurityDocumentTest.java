@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecurityDocumentTest {
 
     private static final Path DOCUMENT =
-            Path.of(System.getProperty("concord.root", "../.."), "docs", "security.md");
+            Path.of(System.getProperty("project.root", "../.."), "docs", "security.md");
 
     @TempDir private Path directory;
 

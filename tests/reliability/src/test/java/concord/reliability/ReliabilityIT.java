@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("system")
 class ReliabilityIT {
-    private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
+    private static final Path ROOT = Path.of(System.getProperty("project.root", ".."));
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class PythonDocumentTest {
 
-    private static final Path ROOT = Path.of(System.getProperty("concord.root"));
+    private static final Path ROOT = Path.of(System.getProperty("project.root"));
     private static final String NEEDS =
             "this test needs Python with gRPC (Debian: apt-get install python3-grpcio"
                     + " protobuf-compiler-grpc)";

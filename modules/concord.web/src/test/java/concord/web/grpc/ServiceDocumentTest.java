@@ -79,7 +79,7 @@ class ServiceDocumentTest {
 
     @Test
     void theExampleCountsWhatAClientHasPut(@TempDir Path directory) throws Exception {
-        Path page = Path.of(System.getProperty("concord.root"), "docs", "grpc.md");
+        Path page = Path.of(System.getProperty("project.root"), "docs", "grpc.md");
         String example = Files.readString(page).split("```java\n", 2)[1].split("```", 2)[0];
         String libraries =
                 System.getProperty(

@@ -132,7 +132,7 @@ class WatchCallsTest {
     void aWatchThatHearsOfNothingTellsHowFarItIs() throws Exception {
         MethodTable eager = GrpcServices.methods(server.concord(), Duration.ofMillis(20));
         try (CallServer served = new CallServer(Settings.defaults(), _ -> eager)) {
-            var channel = CallServer.builder(served.address()).usePlaintext().build();
+            var channel = CallServer.builder(served.endpoint().address()).usePlaintext().build();
             try {
                 Received<WatchRequest, WatchResponse> received = Received.all();
                 WatchGrpc.newStub(channel).watch(prefix("a/").build(), received);

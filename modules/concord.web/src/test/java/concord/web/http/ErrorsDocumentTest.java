@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ErrorsDocumentTest {
 
     private static final Path DOCUMENT =
-            Path.of(System.getProperty("concord.root", "../.."), "docs", "errors.md");
+            Path.of(System.getProperty("project.root", "../.."), "docs", "errors.md");
 
     @Test
     void listsEveryCodeWithItsStatusesAndExceptions() throws IOException {

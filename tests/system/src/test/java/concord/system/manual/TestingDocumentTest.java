@@ -17,7 +17,7 @@ class TestingDocumentTest {
     @Test
     void theExamplesDoWhatThePageSays(@TempDir Path directory) throws Exception {
         JavaExample example =
-                JavaExample.of(Path.of(System.getProperty("concord.root"), "docs", "testing.md"));
+                JavaExample.of(Path.of(System.getProperty("project.root"), "docs", "testing.md"));
 
         // Members that are cut off tell the log of it.
         Path silence = Files.writeString(directory.resolve("silence"), "handlers=\n");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 class OldLibrariesTest {
 
-    private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
+    private static final Path ROOT = Path.of(System.getProperty("project.root", ".."));
 
     /// The client's other dependencies, none of which contains protobuf or gRPC.
     private static final Pattern OTHERS =

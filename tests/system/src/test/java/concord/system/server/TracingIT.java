@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class TracingIT {
 
-    private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
+    private static final Path ROOT = Path.of(System.getProperty("project.root", ".."));
     private static final Path CONCORD =
             ROOT.resolve("jlink/target/image/bin/concord").toAbsolutePath();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ImportCirclesTest {
 
     private static final Path MODULES =
-            Path.of(System.getProperty("concord.root", "..")).resolve("modules");
+            Path.of(System.getProperty("project.root", "..")).resolve("modules");
     private static final Pattern IMPORT =
             Pattern.compile("^import (?:static )?([\\w.]+);", Pattern.MULTILINE);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /// ./build -Dquick -Dgolden.update=true test
 /// ```
 class ModuleGraphTest {
-    private static final Path ROOT = Path.of(System.getProperty("concord.root", ".."));
+    private static final Path ROOT = Path.of(System.getProperty("project.root", ".."));
     private static final Path GOLDEN =
             ROOT.resolve("tests/system/src/test/golden/module-graph.txt");
 
@@ -65,7 +65,7 @@ class ModuleGraphTest {
     private static List<Path> foldersOfModules() throws IOException {
         try (Stream<Path> folders = Files.list(ROOT.resolve("modules"))) {
             List<Path> found =
-                    folders.filter(it -> Files.exists(it.resolve("src/main/java/module-info.java")))
+                    folders.filter(it -> it.getFileName().toString().startsWith("concord.")).filter(it -> Files.exists(it.resolve("src/main/java/module-info.java")))
                             .sorted()
                             .toList();
             assertTrue(!found.isEmpty(), () -> "no modules under " + ROOT.toAbsolutePath());

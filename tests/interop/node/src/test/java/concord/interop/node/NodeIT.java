@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class NodeIT {
 
     private static final Path FOLDER =
-            Path.of(System.getProperty("concord.root", ".."), "tests/interop/node");
+            Path.of(System.getProperty("project.root", ".."), "tests/interop/node");
 
     @Test
     void clientsOfNodeGetAlongWithTheImage() throws Exception {
