@@ -188,6 +188,25 @@ class ApplicationServicesTest {
     }
 
     @Test
+    void logsAnErrorAndReleasesItsCall() {
+        var bug = new NoClassDefFoundError("a detail");
+        var logged = new AtomicInteger();
+        Logger log = Logger.getLogger("concord.web");
+        log.setFilter(line -> !bug.equals(line.getThrown()) || logged.incrementAndGet() > 1);
+        var service =
+                TestService.one((_, _) -> {
+                    throw bug;
+                });
+        try (CallServer server = serve(service)) {
+            refused(Code.INTERNAL, "INTERNAL", "server log", () -> call(server.client(), "a"));
+            assertEquals(1, logged.get());
+            assertReleased(server);
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    @Test
     void refusesBadRequestsWithAStatus() throws Exception {
         try (CallServer server = serve(SMALL, (_, _) -> TestService.one(TestService::echo));
                 var client = new FrameClient(server.endpoint().address())) {

@@ -274,14 +274,14 @@ final class GrpcStream implements LiveStream, HelidonCall.Host {
         } catch (ConnectionLostException e) {
             gone = true;
             return Call.cancelled();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // Report the reason for the abort, not the exception it caused in the handler.
             Refusal end = call.end();
             return end != null ? end : refusal(e);
         }
     }
 
-    private Refusal refusal(RuntimeException e) {
+    private Refusal refusal(Throwable e) {
         return switch (e) {
             case RefusalException refused -> refused.refusal();
             case ConcordException failed -> {
@@ -297,7 +297,7 @@ final class GrpcStream implements LiveStream, HelidonCall.Host {
         };
     }
 
-    private void logBug(RuntimeException e) {
+    private void logBug(Throwable e) {
         LOG.log(
                 ERROR,
                 "Internal error in "
