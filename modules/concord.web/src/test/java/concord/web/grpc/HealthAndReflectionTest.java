@@ -1,12 +1,14 @@
 package concord.web.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import concord.core.Settings;
+import concord.proto.v1.KvGrpc;
 import concord.testkit.Await;
 import concord.web.CallServer;
 import concord.web.HttpEndpoint;
@@ -85,6 +87,23 @@ class HealthAndReflectionTest {
             assertEquals(Status.Code.UNAVAILABLE, watches.getFirst().status().getCode());
             channel.shutdownNow();
             Await.until("the watches end", () -> endpoint.heldBytes() == 0);
+        }
+    }
+
+    @Test
+    void aWatchWithALargeRequestLeavesRoomForLargeWrites() throws Exception {
+        Settings roomForOne =
+                Settings.builder()
+                        .set(Settings.VALUE_MAX_BYTES, 900_000L)
+                        .set(HttpEndpointProvider.REQUESTS_MAX_BYTES, 1L << 20)
+                        .build();
+        try (var small = new CallServer(roomForOne)) {
+            Received<HealthCheckRequest, HealthCheckResponse> watch = Received.all();
+            HealthGrpc.newStub(small.client()).watch(health("a".repeat(600_000)), watch);
+            watch.next();
+            KvGrpc.newBlockingStub(small.client())
+                    .put(CallServer.put("a", '"' + "a".repeat(600_000) + '"'));
+            assertFalse(watch.isEnded());
         }
     }
 

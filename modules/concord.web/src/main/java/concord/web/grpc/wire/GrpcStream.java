@@ -340,6 +340,9 @@ final class GrpcStream implements LiveStream, HelidonCall.Host {
         if (helidon == null) {
             succeed();
         } else {
+            // The call counts its request from here on, and may stay open for ever.
+            request = null;
+            deframer.letGo();
             helidon.halfClose();
         }
     }
