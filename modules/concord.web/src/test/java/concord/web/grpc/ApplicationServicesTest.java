@@ -226,6 +226,9 @@ class ApplicationServicesTest {
                         "limits.value-max-bytes",
                         () -> ClientCalls.blockingUnaryCall(server.client(), ONE, options, large));
             }
+            // A call refused in the middle of its request may be listed until its connection ends.
+            Await.until("its memory is free", () -> server.endpoint().heldBytes() == 0);
+            server.client().shutdownNow();
             assertReleased(server);
         }
     }
