@@ -65,7 +65,7 @@ class HealthAndReflectionTest {
     }
 
     @Test
-    void idleWatchesGiveWayToANewCall() throws Exception {
+    void idleWatchesGiveWayToANewOneAndNeverHoldUpACheck() throws Exception {
         Settings roomFor32 =
                 Settings.builder()
                         .set(Settings.VALUE_MAX_BYTES, 1_000L)
@@ -83,7 +83,10 @@ class HealthAndReflectionTest {
                 HealthGrpc.newStub(channel).watch(health(""), watches.getLast());
                 watches.getLast().next();
             }
-            Await.until("a check finds room", () -> isChecked(channel));
+            HealthGrpc.newBlockingStub(channel).check(health(""));
+            assertFalse(watches.stream().anyMatch(Received::isEnded));
+
+            Await.until("a watch finds room", () -> isWatched(channel));
             assertEquals(Status.Code.UNAVAILABLE, watches.getFirst().status().getCode());
             channel.shutdownNow();
             Await.until("the watches end", () -> endpoint.heldBytes() == 0);
@@ -107,9 +110,9 @@ class HealthAndReflectionTest {
         }
     }
 
-    private static boolean isChecked(ManagedChannel channel) {
+    private static boolean isWatched(ManagedChannel channel) {
         try {
-            return HealthGrpc.newBlockingStub(channel).check(health("")) != null;
+            return HealthGrpc.newBlockingStub(channel).watch(health("")).hasNext();
         } catch (StatusRuntimeException e) {
             assertEquals(Status.Code.RESOURCE_EXHAUSTED, e.getStatus().getCode());
             return false;

@@ -101,8 +101,11 @@ public final class Call {
     }
 
     /// Returns a separate reservation for the buffers of a [HelidonCall].
-    RequestShare bufferRoom(boolean isOpen) {
-        return isOpen ? budget.standardCall() : budget.applicationCall();
+    RequestShare bufferRoom(boolean isOpen, boolean isUnary) {
+        if (!isOpen) {
+            return budget.applicationCall();
+        }
+        return isUnary ? budget.healthCheck() : budget.standardCall();
     }
 
     private static long nanos(Duration duration) {

@@ -9,6 +9,7 @@ import concord.web.http.MemoryBudget;
 import concord.web.http.RequestId;
 import concord.web.http.TraceHeaders;
 import concord.web.http.WrappedContext;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
@@ -277,7 +278,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                 messageTimeout,
                                 atEnd);
                 if (method.handler() instanceof HelidonService service) {
-                    stream.leaveTo(new HelidonCall(service, call, outgoing, stream, helidon));
+                    boolean isUnary = method.descriptor().getType() == MethodType.UNARY;
+                    stream.leaveTo(
+                            new HelidonCall(service, isUnary, call, outgoing, stream, helidon));
                 }
                 return stream;
             } catch (RefusalException e) {

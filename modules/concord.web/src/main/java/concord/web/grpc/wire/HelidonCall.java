@@ -93,6 +93,7 @@ final class HelidonCall {
     /// @param handlers creates Helidon's handler for the stream
     HelidonCall(
             HelidonService service,
+            boolean isUnary,
             Call call,
             Outgoing outgoing,
             Host host,
@@ -102,7 +103,7 @@ final class HelidonCall {
         this.outgoing = outgoing;
         this.host = host;
         this.handlers = handlers;
-        this.room = call.bufferRoom(service.isOpen());
+        this.room = call.bufferRoom(service.isOpen(), isUnary);
         call.whenOver(() -> {
             room.close();
             over.countDown();
