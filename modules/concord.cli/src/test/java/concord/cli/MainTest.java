@@ -82,12 +82,17 @@ class MainTest {
     void helpOfStartNamesEverySettingWithItsDefaultAndWhatIsAllowed() {
         assertEquals(ExitCode.OK, concord("start", "--help"));
 
-        String help = out().replaceAll("\\s+", " ");
+        String help = out().replaceAll("\\s", "");
         for (Setting<?> setting : Settings.known()) {
-            assertTrue(help.contains(setting.option() + "=VALUE " + setting.description()), setting.name());
-            assertTrue(
-                    help.contains(
-                            "Default: " + setting.defaultText() + "; " + setting.allowed() + "."), setting.name());
+            String value = setting.defaultText().isEmpty() ? "none" : setting.defaultText();
+            String entry =
+                    "%s=VALUE %s Default: %s; %s."
+                            .formatted(
+                                    setting.option(),
+                                    setting.description(),
+                                    value,
+                                    setting.allowed());
+            assertTrue(help.contains(entry.replace(" ", "")), entry);
         }
     }
 

@@ -57,7 +57,9 @@ public final class SettingOptions {
                         literal(setting.description()),
                         literal(
                                 "Default: "
-                                        + setting.defaultText()
+                                        + (setting.defaultText().isEmpty()
+                                                ? "none"
+                                                : setting.defaultText())
                                         + "; "
                                         + setting.allowed()
                                         + "."))

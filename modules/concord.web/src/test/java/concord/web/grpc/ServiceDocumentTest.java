@@ -81,9 +81,7 @@ class ServiceDocumentTest {
     void theExampleCountsWhatAClientHasPut(@TempDir Path directory) throws Exception {
         Path page = Path.of(System.getProperty("project.root"), "docs", "grpc.md");
         String example = Files.readString(page).split("```java\n", 2)[1].split("```", 2)[0];
-        String libraries =
-                System.getProperty(
-                        "surefire.test.class.path", System.getProperty("java.class.path"));
+        String libraries = System.getProperty("jdk.module.path");
         String classes = directory.resolve("classes").toString();
         String[] javac = {
             "-nowarn",

@@ -38,7 +38,7 @@ class PublicApiIT {
     /// The generated classes of `concord.proto` follow from the list of gRPC.
     @Test
     void javaTypesAndMembers() throws Exception {
-        for (String module : List.of("core", "client", "json", "tls", "testkit")) {
+        for (String module : List.of("core", "client", "json", "tls", "web", "testkit")) {
             var found = ModuleFinder.of(classes(module)).find("concord." + module).orElseThrow();
             for (var export : found.descriptor().exports()) {
                 if (!export.isQualified()) {

@@ -65,7 +65,9 @@ class ModuleGraphTest {
     private static List<Path> foldersOfModules() throws IOException {
         try (Stream<Path> folders = Files.list(ROOT.resolve("modules"))) {
             List<Path> found =
-                    folders.filter(it -> it.getFileName().toString().startsWith("concord.")).filter(it -> Files.exists(it.resolve("src/main/java/module-info.java")))
+                    folders.filter(it -> it.getFileName().toString().startsWith("concord."))
+                            .filter(it ->
+                                    Files.exists(it.resolve("src/main/java/module-info.java")))
                             .sorted()
                             .toList();
             assertTrue(!found.isEmpty(), () -> "no modules under " + ROOT.toAbsolutePath());
