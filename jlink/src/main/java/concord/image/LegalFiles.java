@@ -126,7 +126,7 @@ public final class LegalFiles {
         return "==> %s <==\n\n%s\n".formatted(file.getFileName(), text);
     }
 
-    /// A text that has been written already becomes a link, as jlink does it for the JDK.
+    /// Writes a link instead if the same text was written before, as jlink does for the JDK.
     private void writeOnce(String text, Path file) throws IOException {
         Path first = written.computeIfAbsent(text, _ -> file);
         if (first.equals(file)) {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/// Holds `docs/configuration.md` against the settings that are linked. To write it anew:
+/// Compares `docs/configuration.md` with the settings that are linked. To regenerate it:
 ///
 /// ```
 /// ./build -Dquick -Dgolden.update=true verify

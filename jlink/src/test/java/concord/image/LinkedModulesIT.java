@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Pins which modules are in the image. To write the list anew:
+/// Pins which modules are in the image. To regenerate the list:
 ///
 /// ```
 /// ./build -Dquick -Dgolden.update=true verify

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/// What stays of a library, for each way in which a program can reach it.
+/// The library code that is kept, for each way in which a program can reach it.
 class UsedCodeTest {
 
     private final Map<String, ClassModel> library = new HashMap<>();

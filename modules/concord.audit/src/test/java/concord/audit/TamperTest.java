@@ -120,7 +120,7 @@ class TamperTest {
         broken(1, 6, "replaced");
     }
 
-    /// A line with another result, hashed anew.
+    /// Changes a line's result and recomputes its hash.
     private static String again(String line) {
         return hashed(line.replace("\"result\":\"ok\"", "\"result\":\"no\""));
     }

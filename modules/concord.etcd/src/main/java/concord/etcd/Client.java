@@ -151,7 +151,7 @@ final class Client {
         check();
     }
 
-    /// The same with a time limit.
+    /// Waits with a time limit.
     void await(Inbox<?> requests, Duration atMost) {
         requests.await(
                 requiresLeader && atMost.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : atMost);

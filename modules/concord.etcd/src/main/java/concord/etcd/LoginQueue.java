@@ -19,7 +19,7 @@ final class LoginQueue {
 
     private static final Duration WITHOUT_DEADLINE = Duration.ofMinutes(10);
 
-    /// The logins of one host, of which only so many stand in the common line.
+    /// The logins of one host. Only a limited number of them wait in the shared queue.
     private static final class Line {
         final Semaphore places = new Semaphore(PROCESSORS, true);
         int logins;

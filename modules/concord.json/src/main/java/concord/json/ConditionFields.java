@@ -12,13 +12,13 @@ import java.util.Set;
 /// Reads the condition of a write from JSON. A write has at most one.
 public final class ConditionFields {
 
-    /// The value that the key must have.
+    /// The condition on the value.
     public static final String EXPECTED = "expected";
 
-    /// The revision at which it was last changed.
+    /// The condition on the revision of the last change.
     public static final String MOD_REVISION = "mod_revision";
 
-    /// How often it was changed since it was created.
+    /// The condition on the number of writes since the key was created.
     public static final String VERSION = "version";
 
     /// The key must be absent.
@@ -27,7 +27,7 @@ public final class ConditionFields {
     /// The key must exist.
     public static final String PRESENT = "present";
 
-    /// A predicate that must hold of its value.
+    /// The condition that the value matches a predicate.
     public static final String WHERE = "where";
 
     /// The names of all conditions.
@@ -36,9 +36,9 @@ public final class ConditionFields {
 
     private ConditionFields() {}
 
-    /// The condition among the fields of an object; [Condition#ALWAYS] when there is none.
+    /// Reads the condition from an object's fields; [Condition#ALWAYS] if it has none.
     ///
-    /// @throws ConcordException.InvalidRequest when there are several
+    /// @throws ConcordException.InvalidRequest if it has several
     public static Condition of(JsonFields fields) {
         return single(
                 fields.optional(EXPECTED).map(JsonSlice::value),
@@ -49,9 +49,9 @@ public final class ConditionFields {
                 fields.flag(PRESENT));
     }
 
-    /// The one condition among these; [Condition#ALWAYS] when there is none.
+    /// Returns the only condition given, or [Condition#ALWAYS] if none is.
     ///
-    /// @throws ConcordException.InvalidRequest when there are several
+    /// @throws ConcordException.InvalidRequest if it has several
     public static Condition single(
             Optional<Value> expected,
             Optional<Long> modRevision,
@@ -73,9 +73,9 @@ public final class ConditionFields {
         return single(found);
     }
 
-    /// The one condition of a list; [Condition#ALWAYS] when it is empty.
+    /// Returns the only condition in a list, or [Condition#ALWAYS] if it is empty.
     ///
-    /// @throws ConcordException.InvalidRequest when there are several
+    /// @throws ConcordException.InvalidRequest if it has several
     public static Condition single(List<Condition> found) {
         if (found.size() > 1) {
             throw several();

@@ -14,7 +14,7 @@ public final class EntryJson {
 
     private EntryJson() {}
 
-    /// About how many bytes an entry takes as JSON.
+    /// Estimates the size of an entry as JSON, in bytes.
     public static long bytes(Entry entry) {
         Value value = entry.value();
         return Txn.resultBytes(entry) + (value.isJson() ? 0 : value.length() / 3);
@@ -27,7 +27,7 @@ public final class EntryJson {
         void write(JsonOutput json, Entry entry, boolean hasKey, boolean hasValue);
     }
 
-    /// The [Form] of HTTP, which reports a time to live only on request ([#ttl]).
+    /// The [Form] of HTTP, which reports a TTL only on request ([#ttl]).
     public static void served(JsonOutput json, Entry entry, boolean hasKey, boolean hasValue) {
         write(json, entry, hasKey, hasValue, Optional.empty());
     }
@@ -87,8 +87,8 @@ public final class EntryJson {
                         });
     }
 
-    /// Writes a field that is a key, or `null` where there is none. One that is not text is an
-    /// object, with the fields of [#key(JsonOutput, Key)].
+    /// Writes a key, or `null` if it is absent. A binary key becomes an object with the fields of
+    /// [#key(JsonOutput, Key)].
     public static void key(JsonOutput json, String name, Optional<Key> key) {
         Optional<Key> binary = key.filter(it -> it.text().isEmpty());
         binary.ifPresentOrElse(
@@ -96,7 +96,7 @@ public final class EntryJson {
                 () -> json.text(name, key.flatMap(Key::text)));
     }
 
-    /// Writes a list of keys, each as one that stands alone.
+    /// Writes an array of keys: strings for text keys, objects for binary ones.
     public static void keys(JsonOutput json, String name, Iterable<Key> keys) {
         json.texts(name, keys, Key::text, EntryJson::key);
     }
@@ -111,8 +111,7 @@ public final class EntryJson {
         }
     }
 
-    /// Writes how many seconds an entry has still to live, rounded up, or `null` when it has no
-    /// end.
+    /// Writes an entry's remaining TTL in seconds, rounded up, or `null` if it never expires.
     public static void ttl(JsonOutput json, Entry entry, Instant now) {
         entry.ttl(now)
                 .ifPresentOrElse(

@@ -11,26 +11,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The fields of an object in a text of JSON.
+/// The fields of a JSON object.
 ///
-/// @param where what the object is called in messages: `the body`, `operations[3]`
-/// @param all the fields by their names
+/// @param where the object's name in messages, such as `the body` or `operations[3]`
+/// @param all the fields by name
 public record JsonFields(String where, Map<String, JsonSlice> all) {
 
-    /// Far more than any object of a request has, other than a value.
+    /// Far more fields than any object of a request has, except for stored values.
     static final int REQUEST_FIELDS_MAX = 100;
 
-    /// The fields of the object that a text is.
+    /// Parses a JSON object.
     ///
-    /// @param utf8 the text
-    /// @param what what it is, for the messages: `the body`
-    /// @param form how it has to look, for the messages
-    /// @throws ConcordException.InvalidRequest when it is not one JSON object
+    /// @param utf8 the JSON
+    /// @param what its name in messages, such as `the body`
+    /// @param form the expected form, for messages
+    /// @throws ConcordException.InvalidRequest if it is not exactly one JSON object
     public static JsonFields read(byte[] utf8, String what, String form) {
         return read(utf8, what, form, Integer.MAX_VALUE);
     }
 
-    /// Like [#read], for the body of a request, which has few fields.
+    /// Like [#read], for a request body: limits the number of fields.
     public static JsonFields request(byte[] utf8, String form) {
         return read(utf8, "the body", form, REQUEST_FIELDS_MAX);
     }
@@ -42,14 +42,14 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
         return fields;
     }
 
-    /// The names of both sets.
+    /// Returns the union of two sets of names.
     public static Set<String> names(Set<String> some, Set<String> more) {
         Set<String> both = new TreeSet<>(some);
         both.addAll(more);
         return Set.copyOf(both);
     }
 
-    /// The fields of an object within a text, whose syntax is known to be right.
+    /// Reads the fields of a nested object, whose syntax has been checked.
     static JsonFields of(JsonSlice object, int most) {
         JsonFields fields = new JsonFields(object.path(), new LinkedHashMap<>());
         JsonText.again(
@@ -74,9 +74,9 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
         }
     }
 
-    /// The same, when it has no other fields than these.
+    /// Checks that the object has no fields but these, and returns it.
     ///
-    /// @throws ConcordException.InvalidRequest when it has
+    /// @throws ConcordException.InvalidRequest if it has another field
     public JsonFields only(Set<String> names) {
         for (String name : all.keySet()) {
             if (!names.contains(name)) {
@@ -92,14 +92,14 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
         return this;
     }
 
-    /// Whether a field is there.
+    /// Whether a field is present.
     public boolean has(String name) {
         return all.containsKey(name);
     }
 
-    /// A field that has to be there.
+    /// Returns a required field.
     ///
-    /// @throws ConcordException.InvalidRequest when it is not
+    /// @throws ConcordException.InvalidRequest if it is missing
     public JsonSlice required(String name) {
         return optional(name)
                 .orElseThrow(() ->
@@ -107,17 +107,17 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
                                 where + " has no field '" + name + "'"));
     }
 
-    /// A field that may be there.
+    /// Returns an optional field.
     public Optional<JsonSlice> optional(String name) {
         return Optional.ofNullable(all.get(name));
     }
 
-    /// A field that is there and not `null`.
+    /// Returns an optional field, treating `null` as absent.
     public Optional<JsonSlice> given(String name) {
         return optional(name).filter(slice -> !slice.isNull());
     }
 
-    /// Whether a field is there and true.
+    /// Whether a field is present and true.
     public boolean flag(String name) {
         return optional(name).map(JsonSlice::flag).orElse(false);
     }

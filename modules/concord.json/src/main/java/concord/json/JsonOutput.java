@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Writes the fields of a JSON object: into memory, or on to a client while they are made.
+/// Writes the fields of a JSON object, to memory or as a stream.
 public final class JsonOutput {
 
     /// A virtual thread lives as long as its connection, so buffers must not belong to threads.
@@ -31,10 +31,10 @@ public final class JsonOutput {
                     .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
                     .build();
 
-    /// How much becomes base64 at once: a multiple of three, which leaves nothing to pad.
+    /// The bytes encoded as base64 at a time: a multiple of three, so that no padding is needed.
     private static final int BASE64_BYTES = 3 << 16;
 
-    /// Takes JSON that is made already, behind what the generator has written.
+    /// Appends encoded JSON to the generator's output.
     @FunctionalInterface
     private interface Verbatim {
         void write(ByteBuffer json) throws IOException;
@@ -48,14 +48,14 @@ public final class JsonOutput {
         this.verbatim = verbatim;
     }
 
-    /// Fields of the object that a generator is writing.
+    /// Adds fields to the object that a generator is writing.
     public static JsonOutput over(JsonGenerator generator) {
         return new JsonOutput(
                 generator,
                 json -> generator.writeRaw(StandardCharsets.UTF_8.decode(json).toString()));
     }
 
-    /// The bytes of one object, in pieces.
+    /// Writes an object to a list of buffers.
     public static List<ByteBuffer> write(Consumer<JsonOutput> fields) {
         Pieces pieces = new Pieces();
         try {
@@ -66,9 +66,9 @@ public final class JsonOutput {
         return pieces.all();
     }
 
-    /// Writes one object while it is made.
+    /// Streams an object.
     ///
-    /// @throws IOException or [UncheckedIOException], when the client has gone
+    /// @throws IOException or [UncheckedIOException], if the client has disconnected
     public static void write(OutputStream out, Consumer<JsonOutput> fields) throws IOException {
         new JsonOutput(FACTORY.createGenerator(out), json -> copy(json, out)).object(fields);
     }
@@ -89,32 +89,32 @@ public final class JsonOutput {
         }
     }
 
-    /// A field that is a text.
+    /// Writes a string.
     public void text(String name, String value) {
         write(() -> generator.writeStringField(name, value));
     }
 
-    /// A field that is a text, or `null` where there is none.
+    /// Writes a string, or `null` if it is absent.
     public void text(String name, Optional<String> value) {
         value.ifPresentOrElse(it -> text(name, it), () -> nothing(name));
     }
 
-    /// A field that is a number.
+    /// Writes a number.
     public void number(String name, long value) {
         write(() -> generator.writeNumberField(name, value));
     }
 
-    /// A field that is `true` or `false`.
+    /// Writes `true` or `false`.
     public void flag(String name, boolean value) {
         write(() -> generator.writeBooleanField(name, value));
     }
 
-    /// A field that is `null`.
+    /// Writes `null`.
     public void nothing(String name) {
         write(() -> generator.writeNullField(name));
     }
 
-    /// A field that is an object.
+    /// Writes a nested object.
     public void object(String name, Consumer<JsonOutput> fields) {
         write(() -> {
             generator.writeObjectFieldStart(name);
@@ -123,9 +123,9 @@ public final class JsonOutput {
         });
     }
 
-    /// A field that is a list of objects, each written when it is asked for.
+    /// Writes an array of objects, fetching one item at a time.
     ///
-    /// @param fields writes the fields of one
+    /// @param fields writes the fields of an item
     public <T> void objects(String name, Iterable<T> items, BiConsumer<JsonOutput, T> fields) {
         write(() -> {
             generator.writeArrayFieldStart(name);
@@ -138,7 +138,7 @@ public final class JsonOutput {
         });
     }
 
-    /// A field that is a list of texts.
+    /// Writes an array of strings.
     public void texts(String name, Iterable<String> texts) {
         write(() -> {
             generator.writeArrayFieldStart(name);
@@ -149,10 +149,10 @@ public final class JsonOutput {
         });
     }
 
-    /// A field that is a list of texts, with an object in the place of each item that is none.
+    /// Writes an array of strings, with an object for each item that has no string form.
     ///
-    /// @param text the text of an item, if it is one
-    /// @param fields writes the fields of one that is not
+    /// @param text returns the string form of an item, if it has one
+    /// @param fields writes the fields of any other item
     public <T> void texts(
             String name,
             Iterable<T> items,
@@ -174,7 +174,7 @@ public final class JsonOutput {
         });
     }
 
-    /// A field that is a list of objects that are already JSON. Not a character of them is changed.
+    /// Writes an array of objects that are already JSON, unchanged.
     public void verbatims(String name, Iterable<String> objects) {
         write(() -> {
             generator.writeArrayFieldStart(name);
@@ -185,8 +185,8 @@ public final class JsonOutput {
         });
     }
 
-    /// A field that is bytes in base64 (RFC 4648 §4), made in pieces: the generator would copy all
-    /// of it several times.
+    /// Writes bytes as base64 (RFC 4648 §4). It encodes them in chunks, because the generator would
+    /// copy the whole value several times.
     public void base64(String name, ByteBuffer bytes) {
         write(() -> {
             generator.writeFieldName(name);
@@ -202,7 +202,7 @@ public final class JsonOutput {
         });
     }
 
-    /// A field that is already JSON, in UTF-8. Not a byte of it is changed.
+    /// Writes a value that is already JSON in UTF-8, unchanged.
     public void verbatim(String name, ByteBuffer json) {
         write(() -> {
             generator.writeFieldName(name);
@@ -228,7 +228,7 @@ public final class JsonOutput {
     /// Output in memory, as a list of buffers, so that large values are not copied.
     private static final class Pieces {
 
-        /// Values from here on are handed on as they are.
+        /// Values of at least this size are not copied.
         static final int LARGE_BYTES = 8 << 10;
 
         private final List<ByteBuffer> pieces = new ArrayList<>(1);

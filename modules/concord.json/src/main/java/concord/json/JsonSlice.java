@@ -24,9 +24,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
     /// The longest value that a message repeats.
     private static final int SHOWN_MAX_BYTES = 32;
 
-    /// The value that the parser is at the beginning of; moves it to the end.
+    /// Reads the value that starts at the parser's current token, and advances to its end.
     ///
-    /// @param within what the parser reads
+    /// @param within the parser's input
     static JsonSlice current(JsonParser parser, ByteBuffer within, String path) throws IOException {
         JsonToken first = parser.currentToken();
         int from = (int) parser.currentTokenLocation().getByteOffset();
@@ -41,8 +41,8 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return new JsonSlice(within.slice(from, to - from), first, path);
     }
 
-    /// Where the text ends that begins here. When it has no end, or is broken, the parser says so
-    /// as soon as it goes on.
+    /// Finds the end of the string that starts here. If the string is unterminated or malformed,
+    /// the parser reports that when it advances.
     private static int endOfText(ByteBuffer within, int from) {
         for (int i = from + 1; i < within.limit(); i++) {
             byte b = within.get(i);
@@ -60,14 +60,14 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return first == JsonToken.VALUE_NULL;
     }
 
-    /// The JSON value, as it is written.
+    /// The JSON value, exactly as written.
     public Value value() {
         return Value.json(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
     }
 
     /// Like [#value], for a part of a request that is about to be parsed as a tree.
     ///
-    /// @throws ConcordException.InvalidRequest if the request has too much of that
+    /// @throws ConcordException.InvalidRequest if the request has too many bytes of predicates
     public Value predicate(RequestParts parts) {
         Value value = value();
         parts.addPredicate(value.length());
@@ -89,9 +89,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return tree().textValue();
     }
 
-    /// Whether it is true.
+    /// The value as a boolean.
     ///
-    /// @throws ConcordException.InvalidRequest when it is neither true nor false
+    /// @throws ConcordException.InvalidRequest if it is not a boolean
     public boolean flag() {
         return switch (first) {
             case VALUE_TRUE -> true;
@@ -123,7 +123,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         }
     }
 
-    /// The value as a time to live in whole seconds.
+    /// The value as a TTL in whole seconds.
     ///
     /// @throws ConcordException.InvalidRequest if it is invalid
     public Duration ttl() {
@@ -161,8 +161,8 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
         return read(item -> item);
     }
 
-    /// Like [#list], for a list of a request. Each item is counted and decoded before the next is
-    /// looked at.
+    /// Like [#list], for an array in a request. Each item is counted and decoded before the next is
+    /// read.
     ///
     /// @throws ConcordException.BatchTooLarge if the request has too many items
     public <T> List<T> items(RequestParts parts, Function<JsonSlice, T> decode) {

@@ -31,22 +31,21 @@ final class JsonText {
 
     private JsonText() {}
 
-    /// Reads the fields of the object: begins behind its opening brace, and ends at the closing
-    /// one.
+    /// Reads an object's fields, from just after its opening brace to its closing brace.
     @FunctionalInterface
     interface Reading {
 
-        /// Reads on.
+        /// Reads the fields.
         ///
         /// @throws IOException from the parser
         void read(JsonParser parser) throws IOException;
     }
 
-    /// Reads the object that a text is.
+    /// Parses a JSON object.
     ///
-    /// @param what what it is, for the messages: `the body`
-    /// @param form how it has to look, for the message
-    /// @throws ConcordException.InvalidRequest when it is not one JSON object
+    /// @param what its name in messages, such as `the body`
+    /// @param form the expected form, for messages
+    /// @throws ConcordException.InvalidRequest if it is not exactly one JSON object
     static void read(byte[] text, String what, String form, Reading fields) {
         BrokenJson.clearMark(text);
         try (JsonParser parser = UniqueNames.of(FACTORY.createParser(text), text.length)) {
@@ -69,7 +68,7 @@ final class JsonText {
         }
     }
 
-    /// Reads a part of a text again, whose syntax is known to be right.
+    /// Parses a nested object, whose syntax has been checked.
     static void again(JsonSlice part, Reading reading) {
         ByteBuffer bytes = part.bytes();
         try (JsonParser parser =

@@ -15,31 +15,31 @@ import java.util.Set;
 /// Reads a put from JSON.
 public final class PutFields {
 
-    /// How a put looks, for messages.
+    /// The form of a put, for messages.
     public static final String FORM = "{\"value\": …}";
 
-    /// The field and the query parameter that ask for what was there before.
+    /// The field and query parameter that request the previous entry.
     public static final String RETURN_PREVIOUS = "return_previous";
 
     private static final Set<String> CONTENT =
             Set.of("value", "encoding", "compression", "ttl", "lease");
 
-    /// The fields of a put whose key is known.
+    /// The fields of a put whose key is given elsewhere.
     public static final Set<String> FIELDS =
             JsonFields.names(
                     JsonFields.names(CONTENT, ConditionFields.NAMES), Set.of(RETURN_PREVIOUS));
 
-    /// The fields of a put among others.
+    /// The fields of a put that includes its key.
     public static final Set<String> KEYED_FIELDS = JsonFields.names(FIELDS, Set.of("key"));
 
-    /// The fields of a put among others that has no condition.
+    /// The fields of an unconditional put that includes its key.
     public static final Set<String> KEYED_CONTENT = JsonFields.names(CONTENT, Set.of("key"));
 
     private PutFields() {}
 
-    /// The put that these fields make.
+    /// Reads a put.
     ///
-    /// @param allowed the names that they may have
+    /// @param allowed the allowed field names
     public static Put put(Key key, JsonFields fields, Set<String> allowed) {
         fields.only(allowed);
         Put put =
@@ -56,9 +56,9 @@ public final class PutFields {
         return fields.flag(RETURN_PREVIOUS) ? put.returningPrevious() : put;
     }
 
-    /// The value that these fields have: one of JSON, or raw bytes in base64.
+    /// Reads the value: JSON, or raw bytes in base64.
     ///
-    /// @throws ConcordException.InvalidRequest when they have none
+    /// @throws ConcordException.InvalidRequest if it is missing or invalid
     public static Value value(JsonFields fields) {
         JsonSlice value =
                 fields.optional("value")
@@ -75,16 +75,16 @@ public final class PutFields {
             throw encoding.get().refused("must be \"base64\", or left out for a JSON value");
         }
         try {
-            // Ruby, Python and others break it into lines.
+            // Ruby, Python and others break base64 into lines.
             return Value.raw(Base64.getDecoder().decode(value.text().replaceAll("\\R", "")));
         } catch (IllegalArgumentException e) {
             throw value.refused("is not base64: " + e.getMessage());
         }
     }
 
-    /// How long a key lives that has a time to live, or a lease, or neither.
+    /// Returns the lifetime of a key with a TTL, a lease or neither.
     ///
-    /// @throws ConcordException.InvalidRequest when it has both
+    /// @throws ConcordException.InvalidRequest if it has both
     public static Lifetime lifetime(Optional<Duration> ttl, Optional<Long> lease) {
         if (ttl.isPresent() && lease.isPresent()) {
             throw new ConcordException.InvalidRequest(

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// Ranges of keys, as requests name them: by a prefix, or from a key on and up to another.
+/// Reads a key range from a request: a prefix, or an inclusive start and an exclusive end.
 public final class Ranges {
 
     private Ranges() {}
 
-    /// The range that these texts name; all keys when there are none.
+    /// Returns the range for a prefix or bounds, or all keys if neither is given.
     ///
-    /// @throws ConcordException.InvalidRequest when a prefix stands beside a bound
+    /// @throws ConcordException.InvalidRequest if a prefix is combined with a bound
     public static Range of(Optional<String> prefix, Optional<String> from, Optional<String> to) {
         if (prefix.isPresent()) {
             if (from.isPresent() || to.isPresent()) {
@@ -55,7 +55,7 @@ public final class Ranges {
         };
     }
 
-    /// A key as a cursor, which goes into a query as it is.
+    /// Encodes a key as a cursor that needs no escaping in a URL.
     public static String cursor(Key key) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(key.bytes());
     }

@@ -3,7 +3,7 @@ package concord.json;
 import concord.core.Lifetime;
 import java.time.Duration;
 
-/// Times to live as JSON has them: in whole seconds.
+/// TTLs in whole seconds, as JSON represents them.
 public final class Seconds {
 
     /// The valid range, for messages.
@@ -12,7 +12,7 @@ public final class Seconds {
 
     private Seconds() {}
 
-    /// Whether so many seconds are a time to live.
+    /// Whether a number of seconds is a valid TTL.
     public static boolean isTtl(long seconds) {
         return seconds >= 1 && seconds <= Lifetime.LONGEST_TTL.toSeconds();
     }

@@ -32,10 +32,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// A transaction as JSON: its compares and operations are read, its results are written.
+/// Reads transactions from JSON and writes their results.
 public final class TxnFields {
 
-    /// How a transaction looks, for messages.
+    /// The form of a transaction, for messages.
     public static final String FORM = "{\"compare\": […], \"success\": […], \"failure\": […]}";
 
     private static final String KEY = "key";
@@ -48,9 +48,9 @@ public final class TxnFields {
 
     private TxnFields() {}
 
-    /// The transaction that these fields make.
+    /// Reads a transaction.
     ///
-    /// @throws concord.core.ConcordException.InvalidRequest when they make none
+    /// @throws concord.core.ConcordException.InvalidRequest if it is invalid
     public static Txn read(JsonFields body) {
         return new TxnFields().read(body, 1);
     }

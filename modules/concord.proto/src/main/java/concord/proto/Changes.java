@@ -38,7 +38,7 @@ public final class Changes {
         };
     }
 
-    /// The same, read; empty for one that is not known.
+    /// Converts a type from protobuf; empty if it is unknown.
     public static Optional<Change.Type> type(Event.Type type) {
         return switch (type) {
             case TYPE_PUT -> Optional.of(Change.Type.PUT);

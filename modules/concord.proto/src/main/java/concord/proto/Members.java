@@ -52,7 +52,7 @@ public final class Members {
         return response.build();
     }
 
-    /// The same, read.
+    /// Converts a status from protobuf.
     public static Status status(StatusResponse status) {
         return new Status(
                 status.getNode(),

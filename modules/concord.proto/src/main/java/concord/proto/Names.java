@@ -11,7 +11,7 @@ public final class Names {
 
     private Names() {}
 
-    /// How fresh a read has to be; as the server is configured when it is empty.
+    /// Converts a consistency to protobuf; empty means the server's default.
     public static concord.proto.v1.Consistency message(Optional<Consistency> level) {
         return level.map(it ->
                         switch (it) {
@@ -22,7 +22,7 @@ public final class Names {
                 .orElse(concord.proto.v1.Consistency.CONSISTENCY_UNSPECIFIED);
     }
 
-    /// The same, read.
+    /// Converts a consistency from protobuf.
     public static Optional<Consistency> consistency(concord.proto.v1.Consistency level) {
         return switch (level) {
             case CONSISTENCY_UNSPECIFIED -> Optional.empty();
@@ -47,7 +47,7 @@ public final class Names {
         };
     }
 
-    /// The same, read.
+    /// Converts a comparison from protobuf.
     public static Comparison comparison(concord.proto.v1.Comparison comparison) {
         return switch (comparison) {
             case COMPARISON_UNSPECIFIED, COMPARISON_EQUAL -> Comparison.EQUAL;
@@ -69,7 +69,7 @@ public final class Names {
         };
     }
 
-    /// The same, read.
+    /// Converts an outcome from protobuf.
     public static Outcome outcome(concord.proto.v1.Outcome outcome) {
         return switch (outcome) {
             case OUTCOME_DONE -> Outcome.DONE;
@@ -90,7 +90,7 @@ public final class Names {
         };
     }
 
-    /// The same, read.
+    /// Converts a role from protobuf.
     public static Role role(concord.proto.v1.Role role) {
         return switch (role) {
             case ROLE_LEADER -> Role.LEADER;

@@ -188,8 +188,8 @@ class FailStopTest {
             for (Path segment : Durable.list(member.log())) {
                 Files.delete(segment);
             }
-            // More than a segment: the file of the next one is where the worker ends.
-            // A write under way fails; one that comes after the end was noticed is refused at once.
+            // More than a segment: the file of the next one is where the worker ends. A write in
+            // progress fails; one that comes after the end was noticed is refused at once.
             RuntimeException failure =
                     assertThrows(
                             RuntimeException.class,
@@ -273,7 +273,7 @@ class FailStopTest {
         }
     }
 
-    /// Ratis asks for its message, after us, when it has caught it and has not noted that yet.
+    /// Delays Ratis, which reads the message second, between catching and recording the failure.
     private static final class LateException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 

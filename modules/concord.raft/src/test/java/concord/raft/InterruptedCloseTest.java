@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member that is closed by a thread that was interrupted, while writes are under way.
+/// An interrupted thread closes a member while writes are in progress.
 class InterruptedCloseTest {
 
     @TempDir Path directory;

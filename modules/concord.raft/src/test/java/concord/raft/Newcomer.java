@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
-/// A member that is started beside a cluster and waits to be added to it.
+/// A new member that waits to be added to a cluster.
 final class Newcomer implements AutoCloseable {
 
     private final String address;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What an application that embeds a member sees on its console, with no option and no setup.
+/// The console output of an embedded member with default options.
 class QuietTest {
 
     private static final String BACKEND = "slf4j-jdk14";

@@ -135,7 +135,7 @@ final class Tally implements Machine {
         return reached + " of " + newest + ": " + sessions + " " + counts;
     }
 
-    /// Counts one more command of a format, which has so many bytes beside.
+    /// A counting command of a given format, padded with `bytes` bytes.
     record Add(int format, int bytes, CompletableFuture<@Nullable Void> answer)
             implements Proposal {
 

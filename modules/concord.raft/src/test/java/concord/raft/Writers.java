@@ -122,8 +122,8 @@ final class Writers implements AutoCloseable {
         assertAgree(() -> cluster.awaitLeader().cluster(), cluster.members().size());
     }
 
-    /// Compares the states of so many members. One that has just started may not be there yet when
-    /// it is asked, and while a leader is elected nobody is: they are asked again.
+    /// Compares the states of `count` members. It retries, since a member that has just started may
+    /// not answer yet, and none does during an election.
     static void assertAgree(Supplier<Cluster> members, int count) {
         AtomicReference<Cluster.@Nullable StateHashes> told = new AtomicReference<>();
         Await.until(

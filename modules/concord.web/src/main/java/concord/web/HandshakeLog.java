@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 
-/// Warns of the failed TLS handshakes of a listener: each host and reason once a minute, and only
-/// so many in all.
+/// Warns of the failed TLS handshakes of a listener: each host and reason once a minute, up to a
+/// total limit.
 final class HandshakeLog {
 
     private static final long PERIOD_NANOS = 60_000_000_000L;

@@ -161,7 +161,7 @@ class ClusterMembersTest {
         return SHOWN.matcher(answer.body()).results().toList();
     }
 
-    /// Starts a member beside a cluster; it is open when it has been added.
+    /// Starts a new member, which opens once it has been added to the cluster.
     private CompletableFuture<Concord> open(String id, String address, TestCluster cluster) {
         String known = cluster.ids().getFirst();
         Settings settings =

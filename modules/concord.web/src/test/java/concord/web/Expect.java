@@ -25,13 +25,13 @@ final class Expect {
         assertEquals(200, answer.statusCode());
     }
 
-    /// The error envelope, with a message that contains a text.
+    /// Expects the error envelope, with a message that contains a string.
     static void refused(int status, String code, String message, HttpResponse<String> answer) {
         String type = answer.headers().firstValue("Content-Type").orElseThrow();
         refused(status, code, message, answer.statusCode(), type, answer.body());
     }
 
-    /// The error envelope, with a message that contains a text.
+    /// Expects the error envelope, with a message that contains a string.
     static void refused(int status, String code, String message, Wire.Received answer) {
         String type = answer.headers().getOrDefault("Content-Type", "none");
         refused(status, code, message, answer.status(), type, answer.body());

@@ -14,7 +14,7 @@ final class FirstWords {
 
     private FirstWords() {}
 
-    /// Says that it speaks this version and these suites.
+    /// Offers a version and cipher suites.
     ///
     /// @return the first record of the server, of at most 7 bytes
     static String answer(String address, String version, String suites) throws IOException {

@@ -75,7 +75,7 @@ class HttpEndpointTest {
 
     @ParameterizedTest
     @CsvSource({
-        // 192.0.2.0/24 is for documentation (RFC 5737) and so nobody's.
+        // 192.0.2.0/24 is for documentation (RFC 5737), so no machine has it.
         "192.0.2.1,cannot listen on 192.0.2.1:0",
         "no-such-host.invalid,http.host is 'no-such-host.invalid'",
     })

@@ -111,7 +111,7 @@ class SeenRequestsTest {
                     "GET /api/v1/kv/{key} 404 b7ad6b7169203331");
             givesSpans = true;
             server.send(server.to("/kv/absent").GET().header("traceparent", PARENT));
-            // What is logged meanwhile belongs to the span too.
+            // Log records written meanwhile belong to the span too.
             expect(
                     "kv.get http 00f067aa0ba902b7 00f067aa0ba902b7",
                     "GET /api/v1/kv/{key} 404 b7ad6b7169203331");

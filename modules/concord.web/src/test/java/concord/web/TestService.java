@@ -18,7 +18,7 @@ import io.helidon.webserver.grpc.GrpcService;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The service `test.Texts`, whose messages are texts, with the methods that a test gives it.
+/// The service `test.Texts`, with string messages and the methods that a test gives it.
 public record TestService(Consumer<Routing> methods) implements GrpcService {
 
     public static final MethodDescriptor<StringValue, StringValue> ONE =

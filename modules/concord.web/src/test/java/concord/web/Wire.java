@@ -28,7 +28,7 @@ final class Wire implements AutoCloseable {
     /// An answer as it came.
     record Received(int status, Map<String, String> headers, String body) {}
 
-    /// Sends a text; `\n` becomes the line end of HTTP.
+    /// Sends text; `\n` becomes CRLF.
     Wire send(String text) throws IOException {
         return send(text.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8));
     }
@@ -48,7 +48,7 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /// Says that nothing more will be sent.
+    /// Closes the sending side.
     void finish() throws IOException {
         socket.shutdownOutput();
     }

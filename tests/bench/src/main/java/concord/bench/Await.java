@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Waits for what takes its time in another process, by asking again and again.
+/// Polls for a condition in another process.
 final class Await {
     private static final Duration LONGEST = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private Await() {}
 
-    /// @throws IllegalStateException when it does not come within five minutes
+    /// @throws IllegalStateException if there is no result within five minutes
     static <T> T present(String what, Supplier<Optional<T>> asked) throws InterruptedException {
         long end = System.nanoTime() + LONGEST.toNanos();
         while (System.nanoTime() < end) {

@@ -3,8 +3,8 @@ package concord.bench;
 import io.helidon.common.socket.SocketOptions;
 import io.helidon.webserver.WebServer;
 
-/// The server that ours is built on, and nothing else: one route that returns a constant as long as
-/// the answer to a get of 100 bytes.
+/// A bare Helidon server. Its one route returns a constant as long as the response to a get of 100
+/// bytes.
 final class BareRoute {
 
     private static final byte[] CONSTANT =

@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /// A byte array with equality, the key of every target's map.
 ///
-/// The hash is computed when the key is made, in the submitting thread, and not in the thread that
-/// applies, of which there is only one.
+/// The constructor computes the hash, on the submitting thread, to spare the single thread that
+/// applies.
 final class Bytes {
     private final byte[] array;
     private final int hash;

@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A [Worker] as the one who started it sees it. It does not outlive this process.
+/// The coordinator's handle on a [Worker] process, which does not outlive this process.
 final class Child implements AutoCloseable {
 
-    /// How an answer begins that is none of a failure.
+    /// The prefix of a successful answer.
     static final String OK = "ok ";
 
-    /// How the answer begins of one whose cluster did not serve.
+    /// The prefix of the answer when the cluster was unavailable.
     static final String REFUSED = "refused ";
 
     private final String name;
@@ -25,7 +25,7 @@ final class Child implements AutoCloseable {
     private final Writer lines;
     private final BufferedReader answers;
 
-    /// A cluster did not serve, or not under one leader.
+    /// The cluster was unavailable, or changed its leader.
     static final class Refused extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
@@ -34,7 +34,7 @@ final class Child implements AutoCloseable {
         }
     }
 
-    /// @param log where what it writes besides answers is appended
+    /// @param log receives all output other than answers
     Child(String name, List<String> command, Path log) {
         this.name = name;
         this.log = log;
@@ -55,14 +55,14 @@ final class Child implements AutoCloseable {
         return name;
     }
 
-    /// Waits for its first answer, that it is ready.
+    /// Waits until the worker reports that it is ready.
     void awaitReady() {
         answer("start");
     }
 
-    /// Tells it something and waits for the answer.
+    /// Sends a command and waits for the answer.
     ///
-    /// @throws IllegalStateException when it cannot do that, or is gone
+    /// @throws IllegalStateException if the command fails or the worker has exited
     String ask(String line) {
         try {
             lines.write(line + "\n");
@@ -100,17 +100,17 @@ final class Child implements AutoCloseable {
         return process.isAlive();
     }
 
-    /// Processor time that it has used.
+    /// The CPU time that the worker has used.
     Duration cpu() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /// Kills it as `kill -9` does and waits until it is gone.
+    /// Kills the worker as `kill -9` does, and waits for it to exit.
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /// Lets it end in order, or kills it after a while.
+    /// Stops the worker cleanly, or kills it after a timeout.
     @Override
     public void close() {
         try {
@@ -121,7 +121,7 @@ final class Child implements AutoCloseable {
         awaitEnd(process);
     }
 
-    /// Waits until a process has ended that was told to, and kills it when that takes too long.
+    /// Waits for a stopping process to exit, and kills it after a timeout.
     static void awaitEnd(Process process) {
         try {
             if (!process.waitFor(20, TimeUnit.SECONDS)) {

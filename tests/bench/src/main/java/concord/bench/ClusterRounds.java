@@ -10,8 +10,8 @@ import java.util.List;
 /// Each cluster is started, filled and warmed up once. It stays idle while another is measured.
 record ClusterRounds(Options options) {
 
-    /// A cluster that elects another leader under a load, as a loaded machine makes it do, gets
-    /// another chance; one that does it again and again has no result there. Both are told.
+    /// A busy machine can cause an election, so a trial with a leader change is repeated. After
+    /// this many tries it has no result. Both cases are reported.
     private static final int TRIES = 3;
 
     void run() throws Exception {
@@ -92,7 +92,7 @@ record ClusterRounds(Options options) {
         var result = Result.parse(line).cpu(cpu);
         return switch (operation.kind()) {
             case PUT -> result.verified(Integer.parseInt(clients.ask("verify")));
-            // Each of them was looked at.
+            // Every response was checked.
             case GET -> result.verified(Math.toIntExact(result.calls()));
         };
     }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Concord's members n1, n2, …, each in a JVM of its own with its clients embedded. One that is
-/// alone opens no port.
+/// Concord's members n1, n2, …, each in its own JVM with embedded clients. A standalone member
+/// opens no port.
 final class ConcordSite implements Site {
     private final Options options;
     private final Path directory;
@@ -31,7 +31,7 @@ final class ConcordSite implements Site {
         leader();
     }
 
-    /// Starts a member that was killed, or a new one, and does not wait for it.
+    /// Starts a killed or new member without waiting for it.
     private Child start(String member) {
         Child child =
                 new Child(
@@ -65,7 +65,6 @@ final class ConcordSite implements Site {
         return "127.0.0.1:" + ports.get(member);
     }
 
-    /// The JVM of a member.
     Child member(String name) {
         Child child = members.get(name);
         if (child == null) {
@@ -78,7 +77,7 @@ final class ConcordSite implements Site {
         return MemberStatus.parse(member(name).ask("status"));
     }
 
-    /// What all members that are alive tell of themselves.
+    /// The status of each running member.
     List<MemberStatus> statuses() {
         return members.values().stream()
                 .filter(Child::alive)
@@ -86,7 +85,7 @@ final class ConcordSite implements Site {
                 .toList();
     }
 
-    /// The leader, as soon as it serves and all that are alive follow it.
+    /// Waits until a leader serves and all running members follow it, and returns its name.
     String leader() throws InterruptedException {
         return Await.present("a leader", () -> leader(statuses()));
     }
@@ -99,18 +98,17 @@ final class ConcordSite implements Site {
                 .findFirst();
     }
 
-    /// Members that are not among these.
+    /// All members except these.
     List<String> others(String... names) {
         return members.keySet().stream().filter(each -> !List.of(names).contains(each)).toList();
     }
 
-    /// Starts a killed member again, with what it had on disk.
+    /// Restarts a killed member on its data.
     void restart(String name) {
         start(name).awaitReady();
     }
 
-    /// Starts a member with nothing on disk that the others do not know yet, and waits until it
-    /// listens.
+    /// Starts a new member with no data, and waits until it listens.
     Child join(String name) throws InterruptedException {
         int port = Ports.free(1).getFirst();
         ports.put(name, port);
@@ -119,7 +117,7 @@ final class ConcordSite implements Site {
         return child;
     }
 
-    /// Waits until a member serves and has what the leader has committed by now.
+    /// Waits until a member serves and has reached the leader's current commit index.
     void awaitCaughtUp(String name) throws InterruptedException {
         long commit = status(leader()).commit();
         Await.until(

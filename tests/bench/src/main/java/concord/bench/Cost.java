@@ -32,7 +32,7 @@ final class Cost implements AutoCloseable {
 
     private static final int KEYS = 1 << 16;
 
-    /// Nothing of it is on but what is named.
+    /// Turns off every feature, so that only the measured one is on.
     private static final Map<String, String> OFF =
             Map.of(
                     "metrics.enabled",
@@ -60,11 +60,10 @@ final class Cost implements AutoCloseable {
         target = new ConcordTarget(concord);
     }
 
-    /// Compares, and says how.
+    /// Runs the comparison and prints the result.
     ///
-    /// @param arguments `metrics`, `tracing`, `audit`, or `nothing`, which tells how far two of the
-    ///   same are apart; how many pairs of turns, after as many to warm up; where the members keep
-    ///   their data
+    /// @param arguments the feature (`metrics`, `tracing`, `audit`, or `nothing` to measure the
+    ///     noise), the number of pairs of turns (as many again warm up), and the data directory
     public static void main(String[] arguments) throws Exception {
         HttpServer collector = collector();
         Map<String, String> on =
@@ -98,7 +97,7 @@ final class Cost implements AutoCloseable {
         System.exit(0);
     }
 
-    /// Takes all spans and looks at none.
+    /// Accepts spans and discards them.
     private static HttpServer collector() throws IOException {
         HttpServer collector =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -160,8 +159,8 @@ final class Cost implements AutoCloseable {
         private final Function<Dataset.Writer, CompletableFuture<?>> call;
         private final Store store;
 
-        /// What is read, in an order that the store was not filled in, so that neither member has
-        /// the luck to find its entries beside each other; empty where there are writes.
+        /// The keys to read, shuffled so that neither member gains from adjacent entries; empty for
+        /// writes.
         private final Key[] keys;
 
         Turns(Cost of, String name, Load load, Duration length) {
@@ -180,7 +179,7 @@ final class Cost implements AutoCloseable {
                             : new Key[0];
         }
 
-        /// @return calls a second
+        /// @return calls per second
         double take() throws Exception {
             if (keys.length > 0) {
                 return read(System.nanoTime() + length.toNanos());
@@ -189,9 +188,8 @@ final class Cost implements AutoCloseable {
             return done.calls() * 1e9 / done.nanos();
         }
 
-        /// Which key is read next depends on what was read, so that a processor cannot read two at
-        /// a time: then the shorter code would be timed for what it leaves room for, and not for
-        /// what it takes.
+        /// Each key depends on the previous result, so that the CPU cannot overlap two reads.
+        /// Otherwise this would measure the overlap and not the latency.
         private double read(long deadline) {
             long start = System.nanoTime();
             long calls = 0;

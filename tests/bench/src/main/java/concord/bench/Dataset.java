@@ -11,11 +11,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// The keys of a trial, dealt out to writers, and the values that tell which put they came from.
+/// The keys of a trial, divided among writers, and values that identify their put.
 ///
 /// No two writers share a key, so the value last acknowledged for a key is known exactly without
 /// any bookkeeping during the load. Keys are shuffled with a fixed seed: a writer walks them in the
-/// same order in every run, and that order says nothing to a store that sorts or hashes them.
+/// same order in every run, and that order does not favour a store that sorts or hashes them.
 final class Dataset {
     static final int KEY_BYTES = 16;
     static final int VALUE_BYTES = 100;
@@ -65,7 +65,7 @@ final class Dataset {
         return "key-%012d".formatted(number).getBytes(US_ASCII);
     }
 
-    /// One thread's share of the keys, written round and round.
+    /// One thread's share of the keys, written in a cycle.
     static final class Writer {
         private final byte[][] keys;
         private long written;
@@ -97,7 +97,7 @@ final class Dataset {
             return done;
         }
 
-        /// Reads the next key, which must be there with a value that was put to it and to no other.
+        /// Reads the next key, and checks that its value was written to that key.
         CompletableFuture<?> read(Target target) {
             byte[] key = keys[reading];
             reading = reading + 1 == keys.length ? 0 : reading + 1;
@@ -110,7 +110,7 @@ final class Dataset {
                     });
         }
 
-        /// What the target must hold for a key when every put so far was acknowledged.
+        /// The value that a key must have once all puts so far are acknowledged.
         byte[] expected(int index) {
             long rounds = (written - 1 - index) / keys.length;
             return value(keys[index], index + rounds * keys.length);

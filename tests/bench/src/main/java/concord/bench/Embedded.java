@@ -10,20 +10,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A member of Concord in a [Worker].
+/// A Concord member in a [Worker].
 ///
 /// | line | |
 /// |---|---|
 /// | `status` | a [MemberStatus] |
-/// | `transfer ID` | makes another member the leader; when that began and ended |
+/// | `transfer ID` | transfers leadership; answers with the start and end time |
 /// | `add ID ADDRESS` | adds a member |
 /// | `pulse WRITERS PAUSE_MILLIS` | starts a [Pulse] |
-/// | `next MICROS` | when the first of its puts was acknowledged that began after this time |
-/// | `silence FROM TO` | the longest time without an acknowledgement in between, in micros |
-/// | `lap` | what the writers did since the last one |
-/// | `still` | stops them; reads back what they wrote |
+/// | `next MICROS` | the time of the first acknowledgement of a put begun after this time |
+/// | `silence FROM TO` | the longest gap between acknowledgements, in microseconds |
+/// | `lap` | the writers' statistics since the last lap |
+/// | `still` | stops the writers and reads their keys back |
 ///
-/// Times are those of [Micros], which all processes of a machine share.
+/// Times come from [Micros], which all processes of a machine share.
 final class Embedded {
     private final Concord concord;
     private final AtomicInteger leaderChanges;

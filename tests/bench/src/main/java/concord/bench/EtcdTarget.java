@@ -26,15 +26,15 @@ import java.util.stream.Stream;
 
 /// A client of one etcd member, over gRPC.
 ///
-/// As lean as a client can be: the plain stubs of etcd's protocol, answers on the threads of the
-/// transport, nothing copied that need not be. Reads are linearizable, which is etcd's default.
+/// A minimal client: it uses the plain stubs, handles responses on the transport's threads and
+/// avoids copies. Reads are linearizable, which is etcd's default.
 final class EtcdTarget implements Target {
 
     /// A member refuses puts while more than 5000 that are committed wait to be applied. With more
     /// reads than that it can lose its leadership, because its heartbeats are late.
     private static final int CALLS_UNDER_WAY = 5_000;
 
-    /// Tells at every start that it found epoll. Kept, so that its level is.
+    /// Logs at every start that it found epoll. The reference keeps its level from being collected.
     private static final Logger TRANSPORT = Logger.getLogger("io.grpc.netty.shaded");
 
     static {
@@ -47,7 +47,7 @@ final class EtcdTarget implements Target {
     private final Semaphore room = new Semaphore(CALLS_UNDER_WAY);
 
     /// @param member `host:port` of its client listener
-    /// @param connections that calls take turns on
+    /// @param connections the number of connections, used in turn
     EtcdTarget(String member, int connections) {
         channels = Stream.generate(() -> channel(member)).limit(connections).toList();
         stubs = channels.stream().map(KVGrpc::newStub).toList();
@@ -108,7 +108,7 @@ final class EtcdTarget implements Target {
         channels.forEach(ManagedChannel::shutdownNow);
     }
 
-    /// A call under way, which is its own future: one object less for each.
+    /// A call in progress. It is its own future, which saves an allocation.
     private static final class Call<T> extends CompletableFuture<T> implements StreamObserver<T> {
         @Override
         public void onNext(T answer) {
@@ -122,7 +122,7 @@ final class EtcdTarget implements Target {
 
         @Override
         public void onCompleted() {
-            // The answer came before.
+            // onNext has completed the future.
         }
     }
 }

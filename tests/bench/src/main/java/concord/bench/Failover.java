@@ -4,11 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// How long nobody's write is acknowledged when the leader is killed, and when it hands over.
+/// Measures how long writes stall when the leader is killed, and when it transfers leadership.
 ///
-/// Some writers put through a member that survives and try again what fails. A time ends with the
-/// first acknowledgement of a put that was begun when the old leader was gone: whatever it still
-/// answered does not count.
+/// Writers put through a surviving member and retry failures. A stall ends with the first
+/// acknowledgement of a put that began after the old leader was gone.
 record Failover(Options options) {
     private static final String LIGHT = "pulse %d 5";
 
@@ -85,7 +84,7 @@ record Failover(Options options) {
         print("silence", silences);
     }
 
-    /// Another one each time.
+    /// Picks a different member each turn.
     private static String other(ConcordSite site, int turn, String... names) {
         var others = site.others(names);
         return others.get(turn % others.size());

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// A file that each put appends to and forces: the floor under one durable put.
 ///
-/// No log does less, so a store's latency with one blocking thread is told as a multiple of this.
-/// It writes key and value as they are, in fixed sizes, and remembers where.
+/// No log does less, so a store's latency with one blocking thread is reported as a multiple of
+/// this. It writes fixed-size records and remembers their offsets.
 final class FsyncTarget implements Target {
     private final FileChannel file;
     private final Map<Bytes, Long> positions = new HashMap<>();

@@ -38,7 +38,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class GetBenchmark {
     private static final int MASK = (1 << 20) - 1;
 
-    /// How many keys there are.
+    /// The number of keys.
     @Param({"100000", "1000000"})
     public int keys;
 
@@ -48,7 +48,7 @@ public class GetBenchmark {
     private Concord concord;
     private Store store;
 
-    /// Where a thread stands in the order of keys.
+    /// A thread's position in the key order.
     @State(Scope.Thread)
     public static class Cursor {
         private int next;
@@ -58,7 +58,7 @@ public class GetBenchmark {
         }
     }
 
-    /// Fills both.
+    /// Fills the store and the map.
     @Setup
     public void fill() throws IOException {
         directory = Files.createTempDirectory("concord-get");
@@ -83,7 +83,7 @@ public class GetBenchmark {
         System.gc(); // or the garbage of the puts, between the entries, decides the result
     }
 
-    /// Closes and deletes.
+    /// Closes the store and deletes its data.
     @TearDown
     public void close() throws IOException {
         concord.close();
@@ -94,13 +94,13 @@ public class GetBenchmark {
         }
     }
 
-    /// Concord's.
+    /// A get from Concord.
     @Benchmark
     public Optional<Entry> concord(Cursor cursor) {
         return store.get(cursor.key(this));
     }
 
-    /// The map's.
+    /// A get from the map.
     @Benchmark
     public @Nullable Value map(Cursor cursor) {
         return map.get(cursor.key(this));

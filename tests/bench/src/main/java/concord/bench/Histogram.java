@@ -24,7 +24,7 @@ final class Histogram {
         }
     }
 
-    /// The latency that the given share of all, such as 0.99, did not exceed; 0 when there is none.
+    /// Returns a percentile, such as 0.99, or 0 if the histogram is empty.
     double percentile(double share) {
         long total = 0;
         for (int count : counts) {

@@ -2,8 +2,8 @@ package concord.bench;
 
 import java.util.Locale;
 
-/// A new member joins a cluster that has many keys: how long until it has them, and what those who
-/// write meanwhile feel of it.
+/// Measures how long a new member takes to join a cluster with many keys, and the latency of
+/// writers meanwhile.
 record Join(Options options) {
 
     void run() throws Exception {

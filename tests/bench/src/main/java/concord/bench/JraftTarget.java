@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// SOFAJRaft with one member, every put synced to its RocksDB log, applied to a hash map.
 ///
 /// Set up as its users would for throughput: no RPC server, metrics off, no snapshots during the
-/// run, large batches, and the put itself rides along in the closure so that the member which
-/// proposed it decodes nothing.
+/// run, large batches, and the put itself travels in the closure, so that the proposer decodes
+/// nothing.
 final class JraftTarget implements Target {
     private final RaftGroupService group;
     private final MapMachine machine = new MapMachine();
@@ -85,7 +85,7 @@ final class JraftTarget implements Target {
         }
     }
 
-    /// A put under way, which is its own future: one object less for each.
+    /// A put in progress. It is its own future, which saves an allocation.
     private static final class Put extends CompletableFuture<Void> implements Closure {
         private final Bytes key;
         private final byte[] value;

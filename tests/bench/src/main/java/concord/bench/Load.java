@@ -14,8 +14,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// How calls, most of them puts, are submitted: by how many threads, of which kind, with how many
-/// under way in each.
+/// How calls are submitted: the number and kind of threads, and the calls in progress per thread.
 ///
 /// @param name as on the command line: `async:10000` (one thread, window 10 000), `async:10000x2`
 ///   (the window shared by two threads), `vt:64` (64 blocking virtual threads), `thread:1` (one
@@ -26,14 +25,15 @@ record Load(String name, int threads, boolean virtual, int window) {
     private static final OperatingSystemMXBean PROCESS =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
-    /// What a load did in an interval.
+    /// The measurements of an interval.
     ///
-    /// @param cpuNanos of all threads of the process, which others' work on the machine blurs less
-    ///   than it does the time
-    /// @param latencies of blocking calls, empty for asynchronous ones: their latency is the window
+    /// @param cpuNanos the CPU time of the process, which other work on the machine affects less
+    ///     than wall time
+    /// @param latencies of blocking calls; empty for asynchronous ones, whose latency depends on
+    ///     the window
     record Interval(long calls, long nanos, long cpuNanos, Histogram latencies) {
 
-        /// The outcome of a trial, without what was read back.
+        /// The result of a trial, before the read-back.
         Result result(String target, String load, int keys) {
             double seconds = nanos / 1e9;
             return new Result(
@@ -50,7 +50,7 @@ record Load(String name, int threads, boolean virtual, int window) {
         }
     }
 
-    /// What one thread did.
+    /// The measurements of one thread.
     private record Share(long calls, Histogram latencies) {}
 
     static Load parse(String name) {
@@ -67,7 +67,7 @@ record Load(String name, int threads, boolean virtual, int window) {
         };
     }
 
-    /// The processor time that all threads of this process have used.
+    /// The CPU time of this process.
     static long cpuNanos() {
         return PROCESS.getProcessCpuTime();
     }
@@ -126,7 +126,7 @@ record Load(String name, int threads, boolean virtual, int window) {
             Writer writer, Function<Writer, CompletableFuture<?>> call, long deadline) {
         var underWay = new Window(window);
         long calls = 0;
-        // Looking at the clock for every call would cost as much as some of the targets do.
+        // Reading the clock for every call would cost as much as some targets do.
         for (; calls == 0 || (calls & 63) != 0 || System.nanoTime() < deadline; calls++) {
             underWay.awaitRoom();
             underWay.add(call.apply(writer));

@@ -105,7 +105,7 @@ public class MachineBenchmark {
         };
     }
 
-    /// Puts over entries that are there, in batches as a group commit brings them.
+    /// Overwrites existing entries, in batches like those of a group commit.
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void overwrite() {

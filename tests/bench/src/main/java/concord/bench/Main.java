@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// `put` measures durable puts in rounds; `trial` is one JVM of it, for one target and one load.
-/// `get` measures local reads. The others start clusters.
+/// `put` measures durable puts in rounds; `trial` is one JVM of a round, for one target and one
+/// load. `get` measures local reads. The others start clusters.
 final class Main {
 
-    /// There are several JVMs on one machine, and more of what shares its memory.
+    /// Smaller heaps, since several JVMs share the machine's memory.
     private static final Map<String, String> CLUSTER =
             Map.of(
                     "targets", "concord,etcd,zookeeper",

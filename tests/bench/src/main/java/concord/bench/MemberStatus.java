@@ -3,10 +3,10 @@ package concord.bench;
 import concord.core.Role;
 import concord.core.Status;
 
-/// What a member of Concord tells of itself, as a line.
+/// A Concord member's status, as a line.
 ///
-/// @param leader whom it takes for the leader; empty when nobody
-/// @param changes how often it heard of another leader
+/// @param leader the leader that it knows; empty if it knows none
+/// @param changes the number of leader changes that it has seen
 record MemberStatus(
         String node,
         String leader,

@@ -14,8 +14,8 @@ import java.util.List;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
-/// What a million entries cost in memory: keys of 16 bytes, values of 100 bytes, no history, no
-/// secondary index; and which classes it goes to.
+/// Measures the memory of a million entries, by class: keys of 16 bytes, values of 100 bytes, no
+/// history and no secondary index.
 public final class Memory {
 
     private static final int KEYS = 1_000_000;
@@ -31,7 +31,7 @@ public final class Memory {
         for (int i = 0; i < KEYS; i += BATCH) {
             List<Pending<Reply>> batch = new ArrayList<>();
             for (int k = i; k < i + BATCH; k++) {
-                // Multiplied by an odd number the keys come in no order, each once.
+                // This multiplier visits each key once, in scattered order.
                 int number = (int) ((long) k * 7_368_787 % KEYS);
                 Put put = Put.of(Key.of("key-%012d".formatted(number)), Value.raw(new byte[100]));
                 batch.add(new Pending<>(new Command.Write(put), reply -> reply, null));
@@ -52,7 +52,7 @@ public final class Memory {
                 .lines()
                 .limit(CLASSES + 2L)
                 .forEach(System.out::println);
-        // Held until here, or the histogram would be of nothing.
+        // Keeps the machine reachable until the histogram is taken.
         System.out.println("revision " + machine.counts().revision());
     }
 

@@ -4,12 +4,11 @@ import concord.bench.Dataset.Writer;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/// What clients of a cluster do, and which member they do it at.
+/// The call that a cluster's clients make, and the member that receives it.
 ///
 /// @param name as on the command line: `put@leader`, `get@follower`
 record Operation(String name, Kind kind, Place place) {
 
-    /// What is called.
     enum Kind {
         /// A durable put.
         PUT,
@@ -19,9 +18,7 @@ record Operation(String name, Kind kind, Place place) {
 
     /// The member that clients are in, or connected to.
     enum Place {
-        /// The one that leads.
         LEADER,
-        /// One that does not.
         FOLLOWER
     }
 

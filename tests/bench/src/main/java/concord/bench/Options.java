@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// What the command line asks for; a trial's JVM gets the same options as the rounds that start it.
+/// The command-line options. A trial's JVM inherits them from the rounds that start it.
 record Options(Map<String, String> values) {
     private static final Map<String, String> DEFAULTS =
             Map.ofEntries(
@@ -42,7 +42,7 @@ record Options(Map<String, String> values) {
         return parse(arguments, Map.of());
     }
 
-    /// @param defaults of this command, where they are not everybody's
+    /// @param defaults overrides the common defaults for this command
     static Options parse(List<String> arguments, Map<String, String> defaults) {
         var values = new TreeMap<>(DEFAULTS);
         values.putAll(defaults);
@@ -81,22 +81,20 @@ record Options(Map<String, String> values) {
         return list("operations").stream().map(Operation::parse).toList();
     }
 
-    /// The clusters that are measured.
     List<Site.Kind> sites() {
         return list("targets").stream().map(Site.Kind::named).toList();
     }
 
-    /// Members of a cluster.
     int members() {
         return number("members");
     }
 
-    /// More settings of Concord's members, `name=value` each.
+    /// Additional settings of Concord's members, `name=value` each.
     List<String> settings() {
         return value("settings").isEmpty() ? List.of() : list("settings");
     }
 
-    /// How many connections a client of etcd has.
+    /// The number of connections of an etcd client.
     int connections() {
         return number("connections");
     }
@@ -111,7 +109,7 @@ record Options(Map<String, String> values) {
         return Duration.ofMillis(Math.round(60_000 * Double.parseDouble(value("minutes"))));
     }
 
-    /// Writers in the background.
+    /// The number of background writers.
     int writers() {
         return number("writers");
     }
@@ -147,9 +145,9 @@ record Options(Map<String, String> values) {
         return Path.of(value("dir"));
     }
 
-    /// The command line of a JVM of ours.
+    /// The command line that starts a benchmark JVM.
     ///
-    /// @param jvm options that are this target's alone
+    /// @param jvm the options specific to the target
     List<String> java(List<String> jvm, Class<?> main, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -160,7 +158,7 @@ record Options(Map<String, String> values) {
         return command;
     }
 
-    /// The same for every target.
+    /// The JVM options common to all targets.
     List<String> jvm() {
         var heap = value("heap");
         return List.of(

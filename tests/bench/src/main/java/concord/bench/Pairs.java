@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// A line of `name=value` pairs, which is how the processes of a measurement tell each other
-/// things.
+/// A line of `name=value` pairs, the format in which benchmark processes exchange data.
 record Pairs(Map<String, String> values) {
 
     static Pairs parse(String line) {

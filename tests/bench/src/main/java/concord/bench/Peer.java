@@ -48,7 +48,7 @@ enum Peer {
 
         @Override
         List<String> jvm(Options options) {
-            // What RocksDB, protobuf and the disruptor do and a JDK 25 warns of.
+            // JDK 25 would warn about RocksDB, protobuf and the disruptor.
             return List.of(
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
@@ -74,7 +74,7 @@ enum Peer {
         }
     },
 
-    /// A map and nothing else: what the load program costs.
+    /// A bare map, which shows the cost of the load program.
     MAP {
         @Override
         Target open(Path directory) {
@@ -94,7 +94,7 @@ enum Peer {
         return List.of();
     }
 
-    /// Whether a load means anything to it.
+    /// Whether it supports a load.
     boolean runs(Load load) {
         return true;
     }

@@ -14,13 +14,12 @@ import java.util.concurrent.ThreadLocalRandom;
 final class Ports {
     private static final int LOWEST = 20_000;
 
-    /// From here on systems lend ports to outgoing connections: a member that comes back could find
-    /// its own taken.
+    /// Ephemeral ports start here. An outgoing connection could take one while its member is down.
     private static final int BOUND = 32_000;
 
     private Ports() {}
 
-    /// Ports that nobody listens on.
+    /// Finds free ports.
     static List<Integer> free(int count) {
         Set<Integer> ports = new LinkedHashSet<>();
         while (ports.size() < count) {

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/// Writers in the background that put to a key of their own, wait for the answer, pause and put
-/// again. A put that fails they try again, as clients do while there is no leader.
+/// Background writers. Each puts to its own key, waits for the answer, pauses and repeats. It
+/// retries a failed put, as a client does while there is no leader.
 final class Pulse {
     private static final int REMEMBERED = 100_000;
     private static final Duration BEFORE_RETRY = Duration.ofMillis(2);
@@ -32,7 +32,7 @@ final class Pulse {
 
     /// An acknowledged put.
     ///
-    /// @param begun of the try that was acknowledged, not of the first one
+    /// @param begun the start of the attempt that was acknowledged
     private record Ack(long begun, long acked) {}
 
     Pulse(Store store, int writers, Duration pause) {
@@ -84,7 +84,7 @@ final class Pulse {
         notifyAll();
     }
 
-    /// When the first put was acknowledged that began after a time; waits for one.
+    /// Waits for a put that began after a time, and returns when the first one was acknowledged.
     synchronized long next(long micros) throws InterruptedException {
         while (true) {
             for (Ack ack : acks) {
@@ -96,7 +96,7 @@ final class Pulse {
         }
     }
 
-    /// The longest time between two acknowledgements that follow each other, both within these.
+    /// The longest gap between consecutive acknowledgements in an interval.
     synchronized long silence(long from, long to) {
         long longest = 0;
         long last = from;
@@ -109,7 +109,7 @@ final class Pulse {
         return longest;
     }
 
-    /// What the writers did since the last call.
+    /// The writers' statistics since the last call.
     synchronized String lap() {
         double seconds = (System.nanoTime() - lapStart) / 1e9;
         var line =
@@ -127,7 +127,7 @@ final class Pulse {
         return line;
     }
 
-    /// Lets every writer come to its end and reads back what was acknowledged to it last.
+    /// Stops the writers and reads back the last acknowledged value of each.
     void stop() throws InterruptedException {
         over = true;
         for (Thread writer : writers) {

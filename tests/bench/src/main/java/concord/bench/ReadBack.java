@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/// Reads a sample of the keys after a load and compares with what was acknowledged last.
+/// Reads a sample of the keys after a load, and compares each with its last acknowledged value.
 final class ReadBack {
     private static final int SAMPLE = 10_000;
     private static final int WINDOW = 256;
@@ -26,9 +26,9 @@ final class ReadBack {
         this.found = found;
     }
 
-    /// How many keys were found as they must be: all of the sample.
+    /// Returns the number of keys checked.
     ///
-    /// @throws IllegalStateException at the first one that was not
+    /// @throws IllegalStateException at the first mismatch
     static int verify(Target target, List<Writer> writers) {
         var random = new SplittableRandom(1);
         Queue<ReadBack> underWay = new ArrayDeque<>(WINDOW);

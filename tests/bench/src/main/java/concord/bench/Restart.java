@@ -35,7 +35,7 @@ final class Restart {
                         Map.of("data.dir", directory.toString(), "snapshot.log-bytes", NEVER)));
     }
 
-    /// Writes everything and is gone without closing: there is only the log.
+    /// Writes all keys and exits without closing, which leaves only the log.
     private static void fill(Path directory, int keys) {
         put(concord(directory), keys);
         Runtime.getRuntime().halt(0);
@@ -63,7 +63,7 @@ final class Restart {
         Runtime.getRuntime().halt(keys == expected ? 0 : 1);
     }
 
-    /// Closing in order writes a snapshot.
+    /// A clean close writes a snapshot.
     private static void snapshot(Path directory) {
         concord(directory).close();
     }

@@ -5,10 +5,10 @@ import java.util.Locale;
 
 /// One trial's outcome, as the line that its JVM prints.
 ///
-/// @param cpu microseconds of processor time per call, all threads of the process, or of all
-///   processes of a cluster and its clients
-/// @param p50 in microseconds, 0 where the load is not a blocking one
-/// @param verified keys that were read back and held exactly what was acknowledged last
+/// @param cpu microseconds of CPU time per call, of the process or of a whole cluster and its
+///     clients
+/// @param p50 in microseconds; 0 for an asynchronous load
+/// @param verified the number of keys that were read back with their last acknowledged value
 record Result(
         String target,
         String load,
@@ -54,12 +54,12 @@ record Result(
                 (int) fields.number("verified"));
     }
 
-    /// The same with what was read back.
+    /// A copy with the number of verified keys.
     Result verified(int keys) {
         return new Result(target, load, this.keys, calls, seconds, rate, cpu, p50, p99, keys);
     }
 
-    /// The same with the processor time of more processes.
+    /// A copy with the CPU time of several processes.
     Result cpu(Duration of) {
         double micros = of.toNanos() / 1e3 / calls;
         return new Result(target, load, keys, calls, seconds, rate, micros, p50, p99, verified);

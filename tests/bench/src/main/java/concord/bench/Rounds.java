@@ -6,9 +6,8 @@ import java.util.stream.Stream;
 
 /// Alternates the targets, each trial in its own JVM, and prints medians and ratios.
 ///
-/// Alternating spreads what changes on the machine over all targets, and every second round runs
-/// them in reverse, so that none always follows the same other. The first target is the one whose
-/// ratios are told.
+/// Alternating spreads changes in the machine's speed over all targets. Every second round runs in
+/// reverse, so that no target always follows the same one. Ratios are those of the first target.
 record Rounds(Options options) {
 
     void run() throws IOException, InterruptedException {

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/// Directories for the data of what is measured.
+/// Temporary data directories.
 final class Scratch {
     private Scratch() {}
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A cluster on this machine, started for a measurement, and JVMs for its clients.
+/// A local cluster started for a measurement, and the JVMs of its clients.
 interface Site extends AutoCloseable {
 
     /// The clusters that can be measured.
@@ -27,7 +27,7 @@ interface Site extends AutoCloseable {
 
         /// Starts the members and waits until they have a leader.
         ///
-        /// @param directory where they keep their data
+        /// @param directory holds their data
         Site start(Options options, Path directory) throws IOException, InterruptedException {
             return switch (this) {
                 case CONCORD -> new ConcordSite(options, directory);
@@ -45,7 +45,7 @@ interface Site extends AutoCloseable {
     /// The JVM of the clients at this place; empty when a cluster has no such member.
     Optional<Child> at(Place place);
 
-    /// Processor time that all members and clients have used.
+    /// The CPU time of all members and clients.
     Duration cpu();
 
     @Override

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/// Full load from one member for minutes: nobody may be elected, as nothing fails.
+/// Applies full load from one member for minutes. Nothing fails, so there must be no election.
 record Soak(Options options) {
     private static final Duration SLICE = Duration.ofSeconds(30);
 

@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 /// @param targets in the order of their lines
 record Table(List<String> targets, List<Result> results) {
 
-    /// The lines of one load, one a target that was measured under it.
+    /// Prints the results of one load, a line per target.
     void print(String load) {
         if (results.stream().noneMatch(result -> result.load().equals(load))) {
             return;
@@ -60,7 +60,6 @@ record Table(List<String> targets, List<Result> results) {
         return median(results.stream().mapToDouble(field).toArray());
     }
 
-    /// The value that half of them do not exceed.
     static double median(double... values) {
         var sorted = values.clone();
         Arrays.sort(sorted);

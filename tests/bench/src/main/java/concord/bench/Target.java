@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// A store under load.
 ///
-/// Keys and values belong to the target once they are handed over: nobody changes them afterwards.
+/// The target owns the keys and values passed to it: the caller must not change them.
 interface Target extends AutoCloseable {
 
     /// Completes when the value is durable and visible to [#get].
@@ -16,8 +16,7 @@ interface Target extends AutoCloseable {
     /// The value last put, read from where the target keeps its state.
     Optional<byte[]> get(byte[] key);
 
-    /// The value of a key, linearizably: no older than what was acknowledged to anybody before the
-    /// call. For a target without other members that is [#get].
+    /// Reads a key linearizably. For a standalone target, this is [#get].
     default CompletableFuture<Optional<byte[]>> read(byte[] key) {
         return CompletableFuture.completedFuture(get(key));
     }

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.IntFunction;
 
-/// Many watches of one server: what an idle one costs in memory, and how fast events reach many.
+/// Many watches on one server, to measure the memory of an idle one and the speed of fan-out.
 interface WatchCrowd extends AutoCloseable {
 
-    /// Opens so many and waits until the server has begun with each.
+    /// Opens watches and waits until the server has started each.
     void open(int count) throws Exception;
 
-    /// Seconds from the first of so many puts until every watcher has heard of all.
+    /// Makes `count` puts, and returns the seconds until every watcher has received them all.
     double fanOut(int count) throws Exception;
 
     @Override
@@ -20,9 +20,9 @@ interface WatchCrowd extends AutoCloseable {
 
     /// Measures and prints.
     ///
-    /// @param arguments port and process of the server, how many idle watches, how many busy ones,
-    ///   and how many events those hear
-    /// @param of makes a crowd that watches the server on a port
+    /// @param arguments the server's port and process id, the numbers of idle and of busy watches,
+    ///     and the number of events
+    /// @param of creates a crowd for the server on a port
     static void measure(String[] arguments, IntFunction<WatchCrowd> of) throws Exception {
         int port = Integer.parseInt(arguments[0]);
         long pid = Long.parseLong(arguments[1]);
@@ -51,7 +51,7 @@ interface WatchCrowd extends AutoCloseable {
         System.exit(0);
     }
 
-    /// What a process has in memory after a collection.
+    /// The resident memory of a process after a garbage collection.
     private static long residentBytes(long pid) throws IOException, InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         new ProcessBuilder(jcmd, Long.toString(pid), "GC.run").start().waitFor();

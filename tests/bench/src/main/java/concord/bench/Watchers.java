@@ -19,8 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Many watches of one server over Server-Sent Events: what an idle one costs in memory, and how
-/// fast events reach many.
+/// Measures the memory of idle watches and the speed of fan-out, over Server-Sent Events.
 ///
 /// ```
 /// Watchers PORT PID IDLE BUSY EVENTS
@@ -29,7 +28,7 @@ final class Watchers implements WatchCrowd {
 
     private static final byte[] EVENT = "\nevent: put".getBytes(StandardCharsets.US_ASCII);
 
-    /// What one connection has read. An event may come in two pieces.
+    /// Reads one connection. An event may span two reads.
     private static final class Reader {
         private boolean answered;
         private int matched;
@@ -72,7 +71,6 @@ final class Watchers implements WatchCrowd {
         WatchCrowd.measure(arguments, Watchers::new);
     }
 
-    /// Opens watches and waits until the server has answered each.
     @Override
     public void open(int count) throws IOException, InterruptedException {
         byte[] request =
@@ -91,7 +89,6 @@ final class Watchers implements WatchCrowd {
         Await.until("all watches to be open", () -> heard.get() >= count);
     }
 
-    /// Seconds from the first put until every watcher has heard of all.
     @Override
     public double fanOut(int count) throws Exception {
         long expected = events.get() + (long) count * channels.size();

@@ -5,10 +5,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 
-/// The calls of one thread that are under way, at most so many.
+/// A bounded window of one thread's calls in progress.
 ///
-/// Waits for the oldest and looks at no other: a log answers in order. Joining instead of attaching
-/// callbacks keeps the load program out of the target's threads and makes every failure surface.
+/// Waits only for the oldest, since a log answers in order. Joining instead of attaching callbacks
+/// keeps the load program out of the target's threads and makes every failure surface.
 final class Window {
     private final int limit;
     private final Queue<CompletableFuture<?>> underWay;

@@ -17,18 +17,17 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
-/// A JVM that clients of a cluster run in, and of Concord's a member with them. It does what it is
-/// told, a line each on its standard input, and answers each line with one. It ends when there are
-/// no more.
+/// A JVM that runs a cluster's clients and, for Concord, a member. It reads a command per line from
+/// standard input, answers each with a line, and exits at the end of the input.
 ///
 /// | line | |
 /// |---|---|
 /// | `fill KEYS` | puts every key once |
 /// | `warm OPERATION LOAD KEYS SECONDS` | starts a trial and warms up |
-/// | `measure SECONDS` | goes on with it; answers with a [Result] |
-/// | `verify` | reads a sample back, says how many |
+/// | `measure SECONDS` | continues the trial; answers with a [Result] |
+/// | `verify` | reads a sample back; answers with its size |
 ///
-/// A member does what [Embedded] does, too.
+/// A member also accepts the commands of [Embedded].
 final class Worker {
     private final String name;
     private final Target target;
@@ -36,7 +35,7 @@ final class Worker {
     private Trial trial =
             new Trial(Operation.parse("put@leader"), Load.parse("vt:1"), 1, List.of());
 
-    /// What is measured now.
+    /// The trial in progress.
     private record Trial(Operation operation, Load load, int keys, List<Writer> writers) {
 
         Load.Interval run(Target target, Duration duration)
@@ -52,7 +51,7 @@ final class Worker {
         this.member = member;
     }
 
-    /// Answers lines until there are no more.
+    /// Answers commands until the input ends.
     ///
     /// @param arguments `concord` and its settings, or `etcd`, the member's `host:port` and the
     ///   number of connections, or `zookeeper` and the member's `host:port`
@@ -92,7 +91,7 @@ final class Worker {
         }
     }
 
-    /// Whether the cluster did not serve, which is another thing than serving wrongly.
+    /// Whether the cluster was unavailable, as opposed to wrong.
     private static boolean refused(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(e ->

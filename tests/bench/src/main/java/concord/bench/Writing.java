@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/// Writers that put, wait, and put again, each its own key, and what they feel.
+/// Blocking writers, each with its own key, and their latencies.
 final class Writing {
 
     private final Store store;
@@ -23,7 +23,7 @@ final class Writing {
         this.writers = writers;
     }
 
-    /// Lets them write until something is the case.
+    /// Runs the writers until a condition holds.
     void until(BooleanSupplier end) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < writers; i++) {

@@ -2,9 +2,9 @@
 ///
 /// `tests/bench/run put` starts [Main], which lets [Rounds] alternate the targets: one fresh JVM
 /// per target, load and round. Such a JVM runs one [Trial]: fill every key, warm up, measure, read
-/// back. A store to measure is a [Target], made known by a constant of [Peer].
+/// back. A store to measure is a [Target] with a constant in [Peer].
 ///
-/// `tests/bench/run cluster` and what else starts a cluster is a coordinator ([ClusterRounds],
-/// [Failover], [Soak], [Join]) of a [Site]. It tells each JVM of the cluster, a [Child] to it and a
-/// [Worker] by itself, what to do, a line at a time.
+/// `tests/bench/run cluster` and the other cluster commands run a coordinator ([ClusterRounds],
+/// [Failover], [Soak], [Join]) on a [Site]. Each JVM of the cluster runs a [Worker], and the
+/// coordinator sends it commands through a [Child].
 package concord.bench;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import concord.core.Concord;
 import org.junit.jupiter.api.Test;
 
-/// What processes tell each other.
+/// The lines that benchmark processes exchange.
 final class LinesTest {
 
     @Test

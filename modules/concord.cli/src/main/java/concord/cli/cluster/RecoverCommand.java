@@ -102,7 +102,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    /// Refuses to run as anyone but the data's owner, who could not open the new files otherwise.
+    /// Refuses to run as another user, whose files the data's owner could not open.
     private static void refuseStrangers(Path data) {
         try {
             Optional<String> owner = DataOwner.stranger(data);

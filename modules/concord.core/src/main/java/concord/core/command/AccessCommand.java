@@ -40,7 +40,7 @@ public sealed interface AccessCommand extends Command {
     /// Makes a role, or changes one.
     record PutRole(AccessRole role) implements AccessCommand {
 
-        /// @throws ConcordException.InvalidRequest when it is one that is built in
+        /// @throws ConcordException.InvalidRequest if the role is built in
         public PutRole {
             if (AccessRole.isBuiltIn(role.name())) {
                 throw new ConcordException.InvalidRequest(

@@ -18,7 +18,7 @@ public final class PermissionBits {
 
     /// The permissions of bits.
     ///
-    /// @throws ConcordException.Damaged when there are none for one of them
+    /// @throws ConcordException.Damaged if a bit is unknown
     public static Set<Permission> read(int bits) {
         Set<Permission> permissions = EnumSet.noneOf(Permission.class);
         for (Permission permission : Permission.values()) {

@@ -102,7 +102,7 @@ public final class AccessTable {
         return bytes;
     }
 
-    /// The token with this hash, or null when there is none.
+    /// The token with this hash, or null if it is unknown.
     public @Nullable Known token(TokenHash hash) {
         Known known = tokens.get(hash.id());
         return known != null && known.hash.matches(hash) ? known : null;

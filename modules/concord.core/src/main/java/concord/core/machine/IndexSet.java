@@ -44,7 +44,7 @@ final class IndexSet implements SnapshotSection {
 
     private int passes;
 
-    /// The estimate for all indexes, for other threads; null while there is none.
+    /// The estimate for all indexes, for other threads; null until an index exists.
     private volatile @Nullable PostingsEstimate estimate;
 
     private boolean anyUnique;

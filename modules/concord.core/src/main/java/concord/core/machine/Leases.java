@@ -47,7 +47,7 @@ final class Leases implements SnapshotSection {
         return new Reply.Refused(Reply.Reason.NOT_FOUND, "there is no lease " + id);
     }
 
-    /// A lease, or null when there is none of this id; on any thread.
+    /// Returns a lease, or null if the id is unknown. Safe on any thread.
     @Nullable Held get(long id) {
         return held.get(id);
     }

@@ -17,7 +17,7 @@ final class State {
     /// The newest command format applied, which determines the snapshot format.
     int format = Machine.FIRST_FORMAT;
 
-    /// What is left of the limit of the command in progress.
+    /// The remaining work budget of the command in progress.
     final Work work = Work.unlimited();
 
     final Progress progress = new Progress();

@@ -89,7 +89,7 @@ public final class StoreMachine implements Machine {
         listeners.add(listener);
     }
 
-    /// Tells the keys that a revision changed; on any thread.
+    /// Passes the keys that a revision changed to a consumer. Safe on any thread.
     ///
     /// @return false when the revision is forgotten
     public boolean changedKeys(long revision, Consumer<Key> keys) {

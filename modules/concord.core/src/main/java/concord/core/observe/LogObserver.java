@@ -12,7 +12,7 @@ public final class LogObserver implements Observer {
 
     private final System.Logger log = System.getLogger("concord");
 
-    /// The level of what every normal run has: the start, the leader, snapshots and the stop.
+    /// The level of routine events: the start, the leader, snapshots and the stop.
     private final System.Logger.Level routine;
 
     /// An observer that writes to the logger `concord`.

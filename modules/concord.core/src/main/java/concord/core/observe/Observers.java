@@ -129,7 +129,7 @@ public final class Observers implements Observer {
         return requests;
     }
 
-    /// The pages of all.
+    /// The operator pages of all observers.
     public List<OperatorPage> pages() {
         return pages;
     }

@@ -11,17 +11,17 @@ import java.util.List;
 /// @param bytes about the length of its JSON
 public record PredicateSize(long tests, long bytes) {
 
-    /// The most that the predicates and search texts of a request have together. Each member that
-    /// decodes them builds trees of up to a hundred times the size.
+    /// The most bytes of predicates and search strings in one request. Each member that decodes
+    /// them builds trees of up to a hundred times the size.
     private static final int MAX_BYTES = 512 << 10;
 
     /// About the JSON of a predicate without its field and operand.
     private static final int OWN_BYTES = 32;
 
-    /// The [Work] of a test beside reading the document.
+    /// The [Work] of a test in addition to reading the document.
     private static final int TEST_UNITS = 64;
 
-    /// Refuses a request whose predicates and search texts have too many bytes.
+    /// Refuses a request whose predicates and search strings have too many bytes.
     public static void require(long bytes) {
         if (bytes > MAX_BYTES) {
             throw new ConcordException.InvalidRequest(

@@ -60,7 +60,7 @@ final class Texts {
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /// Finds a part in texts in linear time (Knuth, Morris and Pratt), unlike `String.contains`.
+    /// Finds a substring in linear time (Knuth, Morris and Pratt), unlike `String.contains`.
     static final class Search {
         private final byte[] part;
 

@@ -4,8 +4,8 @@ import concord.core.ConcordException;
 
 /// Limits the computation of one request. A unit is about the time to parse one byte of JSON.
 ///
-/// The limit grows with the store, so that a request may always pass over all of it a few times.
-/// What it refuses is a product: many tests, or a large pattern, times many or large entries.
+/// The limit grows with the store, so that a request may always pass over all of it a few times. It
+/// refuses only a product: many tests, or a large pattern, times many or large entries.
 ///
 /// A command is charged only for what all members agree on. The limit and the charges are part of
 /// the command format. Not thread-safe.

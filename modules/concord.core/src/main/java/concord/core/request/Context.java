@@ -20,7 +20,7 @@ public record Context(Optional<Consistency> level, Duration timeout, @Nullable P
         this(level, timeout, null);
     }
 
-    /// The same for a write that depends on a permit.
+    /// A copy for a write that depends on a permit.
     public Context permitted(Permit by) {
         return new Context(level, timeout, by);
     }
@@ -32,17 +32,17 @@ public record Context(Optional<Consistency> level, Duration timeout, @Nullable P
                 settings.get(Settings.OPERATION_TIMEOUT));
     }
 
-    /// How fresh a read of this member has to be.
+    /// The consistency of reads on this member.
     public Consistency consistency() {
         return level.orElseThrow();
     }
 
-    /// The same for reads that are as fresh as this.
+    /// A copy with another read consistency.
     public Context reading(Consistency consistency) {
         return new Context(Optional.of(consistency), timeout, permit);
     }
 
-    /// The same with another time-out.
+    /// A copy with another timeout.
     ///
     /// @throws ConcordException.InvalidRequest when it is not positive
     public Context timeout(Duration limit) {

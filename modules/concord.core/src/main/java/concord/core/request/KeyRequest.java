@@ -221,7 +221,7 @@ public sealed interface KeyRequest<R> extends Request<R> {
         }
     }
 
-    /// Says how a query would be answered.
+    /// Returns the plan of a query.
     record Explain(Query query) implements KeyRequest<Plan> {
         @Override
         public OperationKind kind() {

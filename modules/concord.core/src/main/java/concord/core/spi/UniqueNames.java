@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// every name, which takes twenty times the length of a text with many short ones.
 ///
 /// This keeps a random 64-bit hash of each. The chance that two of a million are equal is 1 in 30
-/// million, and a retry hashes them anew.
+/// million, and a retry hashes them again.
 public final class UniqueNames {
 
     private static final int LONG_BYTES = 1 << 20;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param limits the limits on their size
 /// @param timer spares blocked callers a timer of their own
 /// @param growth estimates the memory that a command adds beyond its bytes
-/// @param overloaded is told the length of each write that adds data and is refused as overloaded
+/// @param overloaded receives the length of each write that adds data and is refused as overloaded
 public record Calls(
         Engine engine,
         Limits limits,
@@ -49,7 +49,7 @@ public record Calls(
                 ignored -> {});
     }
 
-    /// The same, with a listener for writes that are refused as overloaded.
+    /// A copy with a listener for writes that are refused as overloaded.
     public Calls telling(IntConsumer listener) {
         return new Calls(engine, limits, timer, growth, listener);
     }

@@ -59,7 +59,7 @@ public final class StoredKey implements Key {
         return new StoredKey(utf8(text));
     }
 
-    /// The least key that comes after every key with this prefix, or empty when there is none.
+    /// The least key that comes after every key with this prefix, or empty if no key does.
     public static Optional<Key> endOfPrefix(byte[] prefix) {
         int last = prefix.length - 1;
         while (last >= 0 && prefix[last] == (byte) 0xff) {

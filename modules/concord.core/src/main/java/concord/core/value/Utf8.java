@@ -4,12 +4,12 @@ import concord.core.ConcordException;
 import java.nio.charset.StandardCharsets;
 
 /// Encodes text without loss. `String.getBytes` writes an unpaired surrogate as `?`, so that two
-/// texts would become one, and a command would differ from its bytes.
+/// strings would become one, and a command would differ from its bytes.
 public final class Utf8 {
 
     private Utf8() {}
 
-    /// Encodes a text.
+    /// Encodes a string.
     ///
     /// @param what the name of the text, for the message
     /// @throws ConcordException.InvalidRequest if the text has an unpaired surrogate

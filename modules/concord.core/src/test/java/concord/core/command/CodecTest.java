@@ -160,7 +160,7 @@ class CodecTest {
         assertTrue(String.valueOf(damage.getMessage()).contains(why), damage::getMessage);
     }
 
-    /// What is read is written again as the same bytes: no two encodings mean the same.
+    /// Decoded bytes encode to the same bytes, so every command has one encoding.
     private static void readsNothingButWhatStandsThere(byte[] bytes) {
         ByteBuffer source = ByteBuffer.wrap(bytes);
         try {

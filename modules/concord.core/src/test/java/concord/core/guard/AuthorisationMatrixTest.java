@@ -172,7 +172,7 @@ class AuthorisationMatrixTest {
                 : Optional.of(ErrorCode.FORBIDDEN);
     }
 
-    /// The same state before each: four keys, and a lease that two of them belong to.
+    /// The state before each case: four keys, two of them on a lease.
     private static Target target(Where where) {
         Store store = concord.store();
         for (String key : List.of("a/1", "a/2", "b/1", "b/2")) {

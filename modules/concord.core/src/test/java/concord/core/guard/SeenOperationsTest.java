@@ -35,10 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whatever is asked of a member is seen, also when it is refused.
+/// Observers see every operation of a member, even a refused one.
 class SeenOperationsTest {
 
-    /// They tell of the member, not of what is in it.
+    /// These describe the member, not its data.
     private static final Set<String> UNSEEN = Set.of("identity", "status", "now");
 
     private static final Arrival THERE =

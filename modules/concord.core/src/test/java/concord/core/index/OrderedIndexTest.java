@@ -204,7 +204,7 @@ class OrderedIndexTest {
         return ByteBuffer.allocate(8).putInt(7).putInt(number).array();
     }
 
-    /// Even numbers stay for ever, odd ones come and go: whoever walks meets each even one once.
+    /// Even numbers stay for ever, odd ones come and go: a scan sees each even one once.
     @Test
     void readersMeetWhatStaysOnceAndInOrder() throws Exception {
         int numbers = 4_000;

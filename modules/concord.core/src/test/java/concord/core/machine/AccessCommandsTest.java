@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What the state machine makes of commands about tokens and roles.
+/// How the state machine applies commands about tokens and roles.
 class AccessCommandsTest {
 
     private static final TokenHash HASH = TokenHash.of("secret");

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /// The same commands in the same order give the same answers and the same snapshot bytes on every
-/// member, by whichever way they come.
+/// member, however they arrive.
 class DeterminismTest {
 
     private static final int SEEDS = 40;

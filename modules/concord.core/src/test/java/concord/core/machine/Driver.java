@@ -107,7 +107,7 @@ final class Driver {
         return driver;
     }
 
-    /// What a cursor brings.
+    /// All entries of a cursor.
     static List<Entry> all(View.Cursor cursor) {
         List<Entry> all = new ArrayList<>();
         for (Entry entry = cursor.next(); entry != null; entry = cursor.next()) {

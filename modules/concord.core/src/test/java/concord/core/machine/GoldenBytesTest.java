@@ -515,7 +515,7 @@ class GoldenBytesTest {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /// The lines `name hex` of a golden file, written now where there is none yet.
+    /// The lines `name hex` of a golden file, which is created if it is missing.
     private static Map<String, String> golden(String file, Map<String, String> now)
             throws IOException {
         Path path = FOLDER.resolve(file);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a value counts, with regions of 1 MiB.
+/// The memory charged for a value, with regions of 1 MiB.
 class HeapRegionsTest {
 
     private static final int MIB = 1 << 20;

@@ -34,7 +34,7 @@ class IdempotencyRecordsTest {
     private static final StoredValue TEXT =
             StoredValue.of(Value.json("\"" + "a quick brown fox ".repeat(200) + "\""));
 
-    /// What a member proposes that deflates the value so, or not at all.
+    /// The command that a member proposes for a value, deflated or not.
     private static Command proposed(StoredValue value) {
         return new Command.Transact(
                 Txn.of(Put.of("before", Value.of(1)), Put.of("key", value)).once("name"));
@@ -62,7 +62,7 @@ class IdempotencyRecordsTest {
         }
     }
 
-    /// States of before have the fingerprint of what was proposed.
+    /// Older states hold the fingerprint of the command as it was proposed.
     @Test
     void whatAnOlderStateRemembersIsFound() throws Exception {
         Command command = proposed(TEXT.deflated(6));
@@ -77,7 +77,7 @@ class IdempotencyRecordsTest {
         assertInstanceOf(Reply.Refused.class, answers.find("name", proposed(TEXT)));
     }
 
-    /// The fingerprint of what is not deflated is that of its bytes, as it always was.
+    /// The fingerprint of an uncompressed command is that of its bytes.
     @Test
     void theFingerprintIsOfTheCommandAsItWasAskedFor() throws Exception {
         Reply reply = new Reply.ToTransact(new TxnResult(true, 1, List.of()));
@@ -117,7 +117,7 @@ class IdempotencyRecordsTest {
         return bytes.array();
     }
 
-    /// Else whoever may only read could push out what others are answered by.
+    /// Otherwise a caller with only read permission could evict the records of others.
     @Test
     void whatOnlyReadsIsNotRemembered() {
         Driver driver = new Driver();

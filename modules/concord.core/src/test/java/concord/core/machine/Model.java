@@ -280,7 +280,7 @@ final class Model {
                         .orElse(true);
     }
 
-    /// A page of what a query finds now.
+    /// A page of a query's current results.
     Page query(Query query) {
         Comparator<Entry> order = Comparator.comparing(Entry::key);
         List<Entry> found =
@@ -340,7 +340,7 @@ final class Model {
         return Objects.requireNonNull(past.get(of));
     }
 
-    /// What a revision changed between two keys, in their order; null when that is nothing.
+    /// The changes of a revision between two keys, in key order; null if there are none.
     @Nullable Changes changes(long of, Key from, Key to) {
         Past before = past(of - 1);
         Past after = past(of);

@@ -47,7 +47,7 @@ class ModelTest {
                                 withoutWords(driver.ride(command)),
                                 command::toString);
                         compare(model, driver.machine, commands, random);
-                        // What images keep alive must not show.
+                        // Versions that images keep alive must not be visible.
                         if (random.nextInt(25) == 0) {
                             held.add(driver.machine.capture());
                         }
@@ -108,7 +108,7 @@ class ModelTest {
         }
     }
 
-    /// What a watch between two keys hears of one revision.
+    /// Compares the changes that a watch between two keys receives for one revision.
     private static void compareChanges(
             Model model, StoreMachine machine, List<Key> keys, RandomGenerator random) {
         Key from = keys.get(random.nextInt(keys.size()));

@@ -46,7 +46,7 @@ class ReadersTest {
         Seeds.each(1, this::run);
     }
 
-    /// A reader who is overtaken by a write and by a compaction right after it looks again.
+    /// A reader that is overtaken by a write and then by a compaction retries.
     @Test
     void aKeyThatIsAlwaysThereIsFoundThoughItsHistoryIsForgottenAtOnce() throws Exception {
         Key key = KEYS.getFirst();
@@ -118,7 +118,7 @@ class ReadersTest {
         }
     }
 
-    /// One put or delete; the next revision is known, since nobody else writes.
+    /// One put or delete; the next revision is known, since this is the only writer.
     private void write(RandomGenerator random) {
         Key key = KEYS.get(random.nextInt(KEYS.size()));
         long revision = driver.machine.counts().revision() + 1;

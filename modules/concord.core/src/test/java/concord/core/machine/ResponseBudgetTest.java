@@ -16,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What transactions may read: they are applied by every member, and again at each start.
+/// The limit on a transaction's reads, which every member applies, and again at each start.
 class ResponseBudgetTest {
 
     private static final StoredValue LARGE = zeros(Txn.RESULTS_MAX_BYTES / 8);

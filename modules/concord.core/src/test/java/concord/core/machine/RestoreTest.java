@@ -39,7 +39,7 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// What the steps of a restore do to the state: all of it is replaced by the last one, or nothing.
+/// The last step of a restore replaces all of the state, or none of it.
 class RestoreTest {
 
     private static final long ID = 7;
@@ -47,7 +47,7 @@ class RestoreTest {
     private final Driver source = new Driver();
     private final Driver target = new Driver();
 
-    /// The file of a backup of what a driver holds.
+    /// A backup of a driver's state.
     private static byte[] backup(Driver driver) throws IOException {
         var asked = driver.machine.backup();
         driver.ride(new Command.Tick(0));
@@ -135,7 +135,7 @@ class RestoreTest {
                 });
     }
 
-    /// The hash of what is there now: what the next entry finds due is not removed.
+    /// The hash of the current state, including keys that the next entry would expire.
     private static String hashAt(Driver driver) throws IOException {
         byte[] file;
         ByteArrayOutputStream out = new ByteArrayOutputStream();

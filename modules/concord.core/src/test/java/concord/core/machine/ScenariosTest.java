@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 /// The specification of the machine, as scenarios in `src/test/scenarios`: a title, and steps of a
 /// command, `----`, and what it answers. Each scenario begins with an empty machine.
 ///
-/// With `-Dgolden.update=true` the answers are written anew; then read the difference.
+/// With `-Dgolden.update=true` the answers are regenerated; then review the diff.
 class ScenariosTest {
 
     private static final Path FOLDER = Path.of("src/test/scenarios");

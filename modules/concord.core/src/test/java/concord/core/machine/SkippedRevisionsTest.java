@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// A state that is restored goes on far ahead of what those who watch have seen.
+/// A restored state continues far ahead of the revisions that watchers have seen.
 class SkippedRevisionsTest {
 
     private static final long FAR = 100_000_000_000L;
@@ -38,7 +38,7 @@ class SkippedRevisionsTest {
         return bytes.toByteArray();
     }
 
-    /// To count through them would take hours, during which nobody could begin or end a watch.
+    /// Counting through them would take hours, during which no watch could start or end.
     @Test
     @Timeout(60)
     void whoWatchesIsCutOffAtOnceHoweverManyRevisionsAreLeftOut() throws IOException {

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A snapshot is believed as a whole or not at all: what is damaged is told, and the state stays as
-/// it was.
+/// A snapshot is loaded whole or not at all: damage is reported, and the state stays unchanged.
 class SnapshotDamageTest {
 
     private final Driver driver = new Driver();
@@ -189,7 +188,7 @@ class SnapshotDamageTest {
         assertTrue(String.valueOf(damage.getMessage()).contains(what), damage::getMessage);
     }
 
-    /// Whatever is accepted is a state: it can be captured, and has the same bytes again.
+    /// An accepted image is a valid state: capturing it gives the same bytes.
     private static void refusedOrAState(byte[] image) throws IOException {
         Driver target = new Driver();
         try {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// What was written comes back, from any stream.
+/// A snapshot round-trips through any stream.
 class SnapshotTest {
 
     private final Driver driver = new Driver();

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What an engine may rely on.
+/// The guarantees that an engine relies on.
 class StoreMachineTest {
 
     private static final Command PUT = new Command.Write(Put.of("key", Value.of(1)));

@@ -40,7 +40,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What observers are told of an operation, and what they can do to it.
+/// How observers see an operation, and how they can affect it.
 class OperationsTest {
 
     private static final TraceContext SPAN =

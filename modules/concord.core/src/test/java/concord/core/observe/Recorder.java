@@ -22,7 +22,6 @@ public class Recorder implements Observer, OperationObserver {
     /// @param end how it ended
     public record Seen(OperationCall call, OperationEnd end) {
 
-        /// What was asked.
         public OperationKind kind() {
             return call.kind();
         }
@@ -33,7 +32,7 @@ public class Recorder implements Observer, OperationObserver {
     private final List<String> denied = new CopyOnWriteArrayList<>();
     private boolean closed;
 
-    /// What was seen, in the order of the ends.
+    /// The observed operations, in order of completion.
     public List<Seen> seen() {
         return seen;
     }

@@ -7,15 +7,14 @@ public final class Mutations {
 
     private Mutations() {}
 
-    /// The same bytes with one bit flipped.
+    /// A copy with one bit flipped.
     public static byte[] flipped(byte[] bytes, int bit) {
         byte[] copy = bytes.clone();
         copy[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
         return copy;
     }
 
-    /// The same bytes with one to four changed: to anything, or to what lengths and flags stumble
-    /// over.
+    /// A copy with one to four bytes changed, at random or to edge values of lengths and flags.
     public static byte[] changed(byte[] bytes, RandomGenerator random) {
         byte[] copy = bytes.clone();
         for (int i = random.nextInt(1, 5); i > 0; i--) {

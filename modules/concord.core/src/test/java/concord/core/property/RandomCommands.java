@@ -94,7 +94,6 @@ public final class RandomCommands {
         return List.copyOf(keys);
     }
 
-    /// The next so many.
     public List<Command> list(int count) {
         return Stream.generate(this::next).limit(count).toList();
     }

@@ -37,7 +37,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/// What the store does with an engine that is slow, full, broken or silent.
+/// The store on an engine that is slow, full, broken or silent.
 class LocalStoreTest {
 
     private static final Value VALUE = Value.of("value");

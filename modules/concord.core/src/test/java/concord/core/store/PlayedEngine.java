@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
 /// An engine that does what a test says: it answers nothing by itself.
 final class PlayedEngine implements Engine {
 
-    /// What was proposed and not refused.
+    /// The accepted proposals.
     final LinkedBlockingDeque<Proposal> proposals = new LinkedBlockingDeque<>();
 
     /// How long the last caller would have waited for room.
     volatile long patienceNanos = -1;
 
-    /// What the last reader asked for.
+    /// The consistency of the last read.
     volatile @Nullable Consistency level;
 
-    /// What barriers are.
+    /// The future that every read barrier returns.
     volatile CompletableFuture<Void> barrier = CompletableFuture.completedFuture(null);
 
     /// The barriers that readers have got.
     final Queue<CompletableFuture<Void>> handedOut = new ConcurrentLinkedQueue<>();
 
-    /// Thrown at whoever proposes.
+    /// Thrown by every proposal, if set.
     volatile @Nullable ConcordException refusal;
 
     /// Whether there is room only at the end of a caller's patience.

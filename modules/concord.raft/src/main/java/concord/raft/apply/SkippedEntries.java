@@ -39,7 +39,7 @@ public final class SkippedEntries {
         return ByteBuffer.allocate(0);
     }
 
-    /// What to do about an entry that has failed.
+    /// Returns the advice for an entry that has failed.
     public String advice(long index, LogEntry entry) {
         return "If other members have applied it, rebuild this one. If none can, not even with more"
                 + " heap, start each with "

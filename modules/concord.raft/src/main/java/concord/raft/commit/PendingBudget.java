@@ -23,8 +23,8 @@ public final class PendingBudget {
     private final long maxBytes;
     private long bytes;
 
-    /// What the pending proposals will add to the store beyond their bytes. It takes no memory yet,
-    /// so it counts only towards the limit of the store.
+    /// The memory that the pending proposals will add to the store beyond their bytes. It is not in
+    /// use yet, so it counts only towards the limit of the store.
     private long growth;
 
     private int waiting;

@@ -120,7 +120,7 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         List<ClusterId> groups = groups();
         if (recorded.isPresent()) {
             ClusterId id = recorded.get();
-            // Otherwise the member would start an empty log beside its real one.
+            // Otherwise the member would start an empty log next to its real one.
             if (!groups.isEmpty()
                     && !groups.contains(id)
                     && !Files.isDirectory(new GroupReplacement(this).staged(id))) {

@@ -63,7 +63,7 @@ final class SegmentWriter implements Closeable {
         return size;
     }
 
-    /// Whether so many bytes fit without growing the file.
+    /// Whether this many bytes fit without growing the file.
     boolean hasAllocated(int bytes) {
         return size + bytes <= allocated;
     }

@@ -74,8 +74,8 @@ public final class TailRepair {
     }
 
     /// Prefers a new file, since a failed write-back can also leave the old one's blocks unmapped.
-    /// On a full disk it writes in place: the member must start to free space. So it does in a file
-    /// of another user, who could not write a new one.
+    /// On a full disk it writes in place: the member must start to free space. It also does so if
+    /// another user owns the file, since that user could not write to a new one.
     private static void rewrite(Path segment, byte[] content) throws IOException {
         Path fresh = segment.resolveSibling("rewritten.tmp");
         Files.deleteIfExists(fresh);

@@ -37,7 +37,7 @@ final class EagerAppender extends GrpcLogAppender {
     /// meanwhile.
     private static final long SNAPSHOT_SILENCE_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
-    /// Every member accepts a request with so many bytes of entries, whatever its settings.
+    /// Every member accepts a request with this many bytes of entries, whatever its settings.
     private static final long REQUEST_MAX_BYTES = 16 << 20;
 
     private final Followers followers;

@@ -158,7 +158,7 @@ public final class RaftMember {
                 : Optional.ofNullable(now.getInfo().getLeaderId()).map(RaftPeerId::toString);
     }
 
-    /// The last log index known to be committed, -1 when there is none.
+    /// The last log index known to be committed, -1 if none is.
     public long committedIndex() {
         RaftServer.Division now = division;
         return now == null ? -1 : now.getRaftLog().getLastCommittedIndex();
@@ -336,7 +336,7 @@ public final class RaftMember {
                                         + " start again"));
     }
 
-    /// The index of the last entry in the log, -1 when there is none.
+    /// The index of the last entry in the log, -1 if the log is empty.
     public long lastLogIndex() {
         RaftServer.Division now = division;
         TermIndex last = now == null ? null : now.getRaftLog().getLastEntryTermIndex();

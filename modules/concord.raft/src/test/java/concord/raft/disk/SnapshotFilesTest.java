@@ -23,7 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member whose log was cut needs its snapshot, whatever has become of the files beside it.
+/// A member whose log was cut needs its snapshot, even if the accompanying files are damaged or
+/// missing.
 class SnapshotFilesTest {
 
     private static final int KEYS = 4;

@@ -72,7 +72,7 @@ class RatisOwnReadTest {
             RaftServer leader = awaitLeader(others);
             ask(leader, RaftClientRequest.writeRequestType(), "new").join();
 
-            // However late it comes on a busy machine: nobody can have confirmed it, as long as the
+            // The read may be late on a busy machine, but no member can confirm it while the
             // network is cut.
             assertEquals("old", read(deposed).get(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS));
         } finally {
@@ -85,7 +85,7 @@ class RatisOwnReadTest {
 
     private void start() throws IOException {
         List<RaftPeer> peers = new ArrayList<>();
-        // The one that is to lead is the last: it starts when the others are there.
+        // The intended leader comes last, so that it starts when the others are up.
         for (int port : FreePorts.find(3)) {
             peers.add(
                     RaftPeer.newBuilder()

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// What Windows refuses and Linux allows. The rules ask Linux for open files and locks, so they
-/// also see those of `java.io` and of other processes. All paths are of the real file system.
+/// The operations that Windows refuses and Linux allows. The rules ask Linux for open files and
+/// locks, so they also see those of `java.io` and of other processes. All paths are of the real
+/// file system.
 final class WindowsRules {
 
     /// Every refusal, since the code may swallow one.

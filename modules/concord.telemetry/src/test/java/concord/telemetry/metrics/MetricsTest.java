@@ -74,7 +74,7 @@ class MetricsTest {
         return writer.toString();
     }
 
-    /// The value of a sample, 0 where there is none.
+    /// The value of a sample, or 0 if it is missing.
     private double value(String sample) throws IOException {
         return scrape(metrics)
                 .lines()

@@ -40,7 +40,7 @@ final class Sending {
 
     private final ResponseShare held;
 
-    /// @param held is told the client's progress
+    /// @param held receives the client's progress
     Sending(ServerRequest request, ServerResponse response, ResponseShare held) {
         this.held = held;
         this.request = request;

@@ -6,7 +6,7 @@ import io.helidon.webserver.grpc.GrpcService;
 import java.util.function.Supplier;
 
 /// A service provider for a gRPC service of the application, which [Concord#serve()] serves on
-/// `http.port` beside Concord's own.
+/// `http.port` alongside Concord's own.
 ///
 /// The port's TLS and limits apply. With `auth.enabled`, a call without a valid token is refused
 /// before it reaches the service.

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `docs/grpc.md` shows for Python: the client that is generated there, and the program, which
-/// prints what stands behind its lines.
+/// Runs the Python example of `docs/grpc.md`: generates the client, and compares the program's
+/// output with its comments.
 @Tag("system")
 class PythonDocumentTest {
 

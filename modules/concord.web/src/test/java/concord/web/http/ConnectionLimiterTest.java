@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// How many connections there may be beside a store.
+/// The number of connections that fit in the heap with a store.
 class ConnectionLimiterTest {
 
     private static final long HEAP = Runtime.getRuntime().maxMemory();

@@ -3,7 +3,7 @@ package concord.bench;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/// A call with one answer that is under way, and is its own future.
+/// A unary call in progress, which is its own future.
 final class Call<T> extends CompletableFuture<T> implements StreamObserver<T> {
 
     @Override
@@ -18,6 +18,6 @@ final class Call<T> extends CompletableFuture<T> implements StreamObserver<T> {
 
     @Override
     public void onCompleted() {
-        // The answer came before.
+        // onNext has completed the future.
     }
 }

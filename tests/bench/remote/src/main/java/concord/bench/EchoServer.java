@@ -13,8 +13,8 @@ import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/// grpc-java's server on Netty and nothing else: messages as long as Concord's, on the thread that
-/// reads the socket.
+/// A bare grpc-java server on Netty. It answers on the I/O thread, with messages as long as
+/// Concord's.
 final class EchoServer extends KvGrpc.KvImplBase {
 
     private static final ByteString FILLER =

@@ -8,24 +8,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Calls over gRPC of servers that run: Concord, etcd (by jetcd) and an echo in turn.
+/// Measures gRPC calls to running servers in turn: Concord, etcd (through jetcd) and an echo.
 ///
 /// ```
 /// GrpcRounds ROUNDS STREAMS SECONDS WARMUP concord=PORT etcd=PORT echo=PORT
 /// ```
 ///
-/// All clients are in this JVM. Each has one connection, and as many virtual threads as there are
-/// streams, each with a call under way. Puts are read back, and hold what was acknowledged last; of
-/// gets each answer is looked at.
+/// All clients run in this JVM. Each has one connection and one virtual thread per stream, with one
+/// call in progress. Puts are read back and compared with the last acknowledged value. Every
+/// response to a get is checked.
 final class GrpcRounds {
 
     private static final int KEYS = 10_000;
     private static final List<String> CALLS = List.of("put", "get");
 
-    /// A server, the client of it, and the keys that its writers put.
+    /// A server, its client and the keys of its writers.
     private record Peer(String name, Target target, List<Writer> writers) {
 
-        /// Whether it keeps what is put.
+        /// Whether it stores the values.
         boolean keeps() {
             return !name.equals("echo");
         }

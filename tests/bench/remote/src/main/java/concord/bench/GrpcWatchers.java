@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Many watches of one server over gRPC, a hundred on a connection: what an idle one costs in
-/// memory, and how fast events reach many.
+/// Measures the memory of idle gRPC watches and the speed of fan-out, with a hundred watches per
+/// connection.
 ///
 /// ```
 /// GrpcWatchers PORT PID IDLE BUSY EVENTS
@@ -67,7 +67,7 @@ final class GrpcWatchers implements WatchCrowd {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    /// The revision of a durable put.
+    /// Puts a key and returns the revision.
     private long put(String key) {
         var put =
                 writer.put(
@@ -98,12 +98,12 @@ final class GrpcWatchers implements WatchCrowd {
 
         @Override
         public void onError(Throwable failure) {
-            // The end of a round, or a round that never ends.
+            // The round has ended, or it will time out.
         }
 
         @Override
         public void onCompleted() {
-            // A server that stops.
+            // The server is stopping.
         }
     }
 }

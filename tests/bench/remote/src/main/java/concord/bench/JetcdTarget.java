@@ -6,14 +6,14 @@ import io.etcd.jetcd.KV;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// A client of etcd by jetcd, as its documentation shows it: one connection. Gets are linearizable,
-/// which is etcd's default.
+/// A jetcd client with one connection, as its documentation shows. Gets are linearizable, which is
+/// etcd's default.
 final class JetcdTarget implements Target {
 
     private final Client client;
     private final KV kv;
 
-    /// @param port of this machine
+    /// @param port a port on this machine
     JetcdTarget(int port) {
         client = Client.builder().endpoints("http://127.0.0.1:" + port).build();
         kv = client.getKVClient();

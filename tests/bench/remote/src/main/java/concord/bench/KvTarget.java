@@ -15,14 +15,14 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// A client of Concord's service over gRPC, whoever answers it: one connection, the plain stubs,
-/// answers on the thread of the transport. Gets are linearizable.
+/// A client of Concord's gRPC service or of the echo. It uses one connection and the plain stubs,
+/// and handles responses on the transport's thread. Gets are linearizable.
 final class KvTarget implements Target {
 
     private final ManagedChannel channel;
     private final KvStub stub;
 
-    /// @param port of this machine
+    /// @param port a port on this machine
     KvTarget(int port) {
         channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port)

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Writes a [Fixture] and the texts that later versions must read from it. `scripts/make-fixture`
-/// runs it on the modules of a release.
+/// Writes a [Fixture] and the contents that later versions must read from it.
+/// `scripts/make-fixture` runs it on the modules of a release.
 final class FixtureWriter {
 
     private static final Duration MONTH = Duration.ofDays(30);

@@ -21,7 +21,7 @@ final class Machines implements AutoCloseable {
     private final Process process;
     private int commands;
 
-    /// What a command ended with.
+    /// The exit code and output of a command.
     ///
     /// @param code its exit code
     /// @param printed what it printed, errors too

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `docs/observability.md` says, done with Prometheus as Debian has it: it scrapes a cluster
-/// with the configuration, the alerts and the dashboard that are shipped.
+/// Runs `docs/observability.md` with Debian's Prometheus, which scrapes a cluster with the shipped
+/// configuration, alerts and dashboard.
 @Tag("long")
 @SuppressWarnings("NullAway.Init") // the cluster comes before anything else
 @Tag("system")
@@ -96,7 +96,7 @@ class ObservabilityIT {
                         .start();
     }
 
-    /// What a query prints, with the addresses and the moment as the page has them.
+    /// The output of a query, with the addresses and the time that the page shows.
     private String sortedAsShown(String query) {
         String printed;
         try {

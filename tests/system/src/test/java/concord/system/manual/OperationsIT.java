@@ -74,7 +74,7 @@ class OperationsIT {
         return steps;
     }
 
-    /// What only looks is done again until it shows what is expected.
+    /// A read-only command is repeated until its output matches.
     private static boolean onlyLooks(String command) {
         return command.startsWith("promtool query ")
                 || command.startsWith("concord cluster status")
@@ -129,7 +129,7 @@ class OperationsIT {
         }
     }
 
-    /// Whoever is woken by an alert finds here what to do.
+    /// The guide says what to do for every alert.
     @Test
     void everyAlertHasAnAnswer() throws IOException {
         String page = Files.readString(PAGE);

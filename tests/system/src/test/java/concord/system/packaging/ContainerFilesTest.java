@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// What containers are started with.
+/// The files that start containers.
 class ContainerFilesTest {
 
     private static final String SECRET =

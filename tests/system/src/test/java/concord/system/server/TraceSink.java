@@ -38,7 +38,7 @@ final class TraceSink implements AutoCloseable {
             return hex(span.getParentSpanId());
         }
 
-        /// What it is, and on which member.
+        /// The span's name and member.
         String place() {
             return name() + " on " + node;
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// Pins what each module of ours requires, exports, opens, uses and provides, as it was compiled.
 ///
 /// A new edge of the graph is a decision, so it shows up in a review as a changed line of
-/// `src/test/golden/module-graph.txt`. To write that file anew:
+/// `src/test/golden/module-graph.txt`. To regenerate that file:
 ///
 /// ```
 /// ./build -Dquick -Dgolden.update=true test
@@ -60,8 +60,8 @@ class ModuleGraphTest {
         return foldersOfModules().stream().map(ModuleGraphTest::descriptor).toList();
     }
 
-    /// The folders with a descriptor among their sources: one that Maven has not built, because the
-    /// pom beside this test does not name it, is missed loudly and not silently.
+    /// The folders with a module descriptor in their sources. The test fails for one that Maven has
+    /// not built because this module's pom omits it.
     private static List<Path> foldersOfModules() throws IOException {
         try (Stream<Path> folders = Files.list(ROOT.resolve("modules"))) {
             List<Path> found =

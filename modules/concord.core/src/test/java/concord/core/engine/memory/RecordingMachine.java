@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A machine that remembers what it was given, and fails when it is told to.
+/// A machine that records its input, and fails on request.
 final class RecordingMachine implements Machine {
 
     final List<Position> positions = new ArrayList<>();

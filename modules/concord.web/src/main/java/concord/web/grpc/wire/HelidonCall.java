@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// Requests are delivered on the stream's thread. The service may answer from any thread.
 final class HelidonCall {
 
-    /// What the call needs of its stream.
+    /// The part of the stream that the call uses.
     interface Host {
 
         /// Runs a step unless the call has finished. An exception ends the call.

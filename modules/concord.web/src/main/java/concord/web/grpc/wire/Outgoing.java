@@ -85,7 +85,7 @@ final class Outgoing {
 
     /// Sends a message that is already encoded and has its prefix.
     ///
-    /// @param share is told of the client's progress
+    /// @param share receives the client's progress
     /// @throws RefusalException if the call is aborted or the client stalls
     void framedMessage(BufferData message, Call call, Share share) {
         byte[] piece = new byte[Math.min(PIECE_BYTES, message.available())];

@@ -19,8 +19,8 @@ final class Streams {
 
     private static final int PROTOCOL = Http2ErrorCode.PROTOCOL.code();
 
-    /// A reset is rapid if it comes this soon after its request, and before any response. Only so
-    /// many are allowed in a period, because they start work beyond the limit of open streams.
+    /// A reset is rapid if it comes this soon after its request, and before any response. Their
+    /// rate is limited, because they start work beyond the limit of open streams.
     private static final long RAPID_NANOS = 100_000_000;
 
     private static final int RAPID_RESETS_MAX = 2_000;

@@ -39,7 +39,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What Helidon's gRPC does wrong on its own. ADR 18 rests on these tests: when one fails after an
+/// The defects of Helidon's own gRPC support. ADR 18 rests on these tests: when one fails after an
 /// upgrade, Helidon has closed that gap, and code of ours can go.
 @Timeout(60)
 class HelidonGapsTest {

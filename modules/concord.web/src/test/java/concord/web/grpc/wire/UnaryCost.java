@@ -38,7 +38,7 @@ class UnaryCost {
     private static final ThreadMXBean THREADS =
             ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
-    /// Does less than Concord's service: it admits nobody, and reports to no observer.
+    /// Does less than Concord's service: it skips authentication, and reports to no observer.
     private record Kv(Concord concord) implements GrpcService {
         @Override
         public FileDescriptor proto() {
