@@ -18,7 +18,7 @@ class ConfigurationPageIT {
     private static final Path PAGE = Image.ROOT.resolve("docs/configuration.md");
 
     @Test
-    void tellsOfEverySettingAsItIs() throws IOException {
+    void describesEverySettingCorrectly() throws IOException {
         String renewed = renewed();
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(PAGE, renewed);

@@ -143,7 +143,7 @@ class AuditTest {
     }
 
     @Test
-    void whatDidNotHappenIsALineToo() {
+    void anOperationWithoutEffectIsRecordedToo() {
         try (Concord concord = member(directory)) {
             concord.store().put("k", Value.of(1));
             concord.store().put(Put.of("k", Value.of(2)).when(Condition.ABSENT));
@@ -157,7 +157,7 @@ class AuditTest {
     }
 
     @Test
-    void whatAQueryHasDeletedIsCountedAndHasItsRevision() {
+    void aDeleteByQueryIsRecordedWithItsCountAndRevision() {
         try (Concord concord = member(directory)) {
             Trails.put(concord, 0, 3);
             assertEquals(3, concord.store().deleteWhere(Query.withPrefix("key-")));
@@ -168,7 +168,7 @@ class AuditTest {
     }
 
     @Test
-    void whoIsNamedByTheIdOfHisTokenFromWhereAndInWhichTrace() {
+    void aLineNamesTheCallersTokenIdAddressAndTrace() {
         try (Concord concord = guarded()) {
             var issued = concord.access().tokens().create("e", List.of("editor"));
             var store = concord.admit(Optional.of(issued.secret()), ARRIVAL).store();
@@ -207,7 +207,7 @@ class AuditTest {
     }
 
     @Test
-    void whoIsRefusedIsWrittenDownAlsoWhenHeReads() {
+    void aRefusedCallerIsRecordedEvenForARead() {
         try (Concord concord = guarded()) {
             Grant other = new Grant(Set.of(Permission.READ), Optional.of(Key.of("other/")));
             concord.access().roles().put(new AccessRole("other", List.of(other)));
@@ -238,7 +238,7 @@ class AuditTest {
     }
 
     @Test
-    void whatIsRefusedMakesNoLineThatCannotBeRead() {
+    void aRefusedRequestNeverMakesAnUnreadableLine() {
         try (Concord concord = guarded()) {
             var issued = concord.access().tokens().create("v", List.of("viewer"));
             var viewer = concord.admit(Optional.of(issued.secret()), ARRIVAL);
@@ -289,7 +289,7 @@ class AuditTest {
     }
 
     @Test
-    void theTrailIsForAdminsAndWhoReadsItIsWrittenDown() {
+    void readingTheTrailNeedsAnAdminAndIsRecorded() {
         try (Concord concord = guarded()) {
             var issued = concord.access().tokens().create("v", List.of("viewer"));
             var viewer = concord.admit(Optional.of(issued.secret()), ARRIVAL);

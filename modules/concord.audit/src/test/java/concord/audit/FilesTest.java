@@ -85,7 +85,7 @@ class FilesTest {
     }
 
     @Test
-    void whatIsTooOldIsDeletedAndTheRestStillHolds() throws IOException {
+    void oldFilesAreDeletedAndTheRestStillVerifies() throws IOException {
         day("2026-03-01T10:00:00Z");
         day("2026-03-02T10:00:00Z");
         day("2026-03-03T10:00:00Z");
@@ -118,7 +118,7 @@ class FilesTest {
     }
 
     @Test
-    void whatWasDeletedAfterALongStopIsWrittenDownOnTheDayThatItWas() throws IOException {
+    void aDeletionAfterALongStopIsRecordedOnTheDayItHappens() throws IOException {
         day("2026-03-01T10:00:00Z");
         day("2026-03-02T10:00:00Z");
         day("2026-03-09T10:00:00Z", "audit.retention-days", "2");
@@ -135,7 +135,7 @@ class FilesTest {
     }
 
     @Test
-    void pointsBeforeTheOldestLineAreNamedBecauseNothingTellsOfThem() throws IOException {
+    void anchorsBeforeTheOldestLineAreReportedAsUnchecked() throws IOException {
         day("2026-03-01T10:00:00Z");
         AuditAnchor early = anchor(lines(directory).getFirst());
         AuditAnchor last = verify(directory).last();
@@ -187,7 +187,7 @@ class FilesTest {
     }
 
     @Test
-    void whatALossOfPowerLeavesBehindTheLastSyncIsCutAfterACopy() throws IOException {
+    void anUnsyncedTailAfterAPowerLossIsCopiedAndCut() throws IOException {
         day("2026-03-01T10:00:00Z");
         Path file = files(directory).getFirst();
         byte[] zeros = new byte[5_000];

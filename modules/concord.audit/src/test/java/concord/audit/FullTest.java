@@ -139,7 +139,7 @@ class FullTest {
     }
 
     @Test
-    void whoWaitsTooLongForRoomIsRefused() throws Exception {
+    void aCallerThatWaitsTooLongForRoomIsRefused() throws Exception {
         int places = 16;
         try (Concord concord =
                 open("audit.queue-max-events", "" + places, "limits.operation-timeout", "1s")) {

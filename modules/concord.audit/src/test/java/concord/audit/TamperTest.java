@@ -265,7 +265,7 @@ class TamperTest {
     }
 
     @Test
-    void whatACrashLeavesBeforeTheFirstHeadIsNoBreak() throws IOException {
+    void aCrashBeforeTheFirstHeadDoesNotBreakTheChain() throws IOException {
         Path fresh = Files.createDirectory(directory.resolve("fresh"));
         Files.createFile(new TrailFile(LocalDate.now(ZoneOffset.UTC), 0).in(fresh));
         Files.createFile(fresh.resolve(Head.NAME));

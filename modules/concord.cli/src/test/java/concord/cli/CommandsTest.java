@@ -175,7 +175,7 @@ class CommandsTest {
                 "backup continue-above 0",
                 "backup cleanup",
             })
-    void nobodyThereIsSaidInAFriendlyWay(String line) {
+    void anUnreachableServerIsReportedWithAdvice(String line) {
         End end = concord(words(line));
 
         assertEquals(1, end.code(), end::toString);

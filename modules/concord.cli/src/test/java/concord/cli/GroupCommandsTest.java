@@ -147,7 +147,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void tokensAndRolesLetInWhoHasThem() throws IOException {
+    void tokensAndRolesAdmitTheirHolders() throws IOException {
         try (Commands concord = new Commands(directory, WITH_TOKENS)) {
             String denied = concord.run("get", "k").failed();
             assertTrue(denied.contains("CONCORD_TOKEN"), denied);

@@ -56,7 +56,7 @@ class MainTest {
     }
 
     @Test
-    void versionTellsProgramsTheSame() {
+    void versionPrintsTheSameAsJson() {
         assertEquals(ExitCode.OK, concord("version", "-o", "json"));
 
         assertTrue(
@@ -138,7 +138,7 @@ class MainTest {
     }
 
     @Test
-    void aStartWithAWrongConfigurationTellsAllFaultsAndStartsNothing() throws IOException {
+    void anInvalidConfigurationReportsAllErrorsAndStartsNothing() throws IOException {
         Files.writeString(directory.resolve("concord.yaml"), "nod.id: n2\n");
 
         assertEquals(
@@ -193,7 +193,7 @@ class MainTest {
     }
 
     @Test
-    void aRecoveryNeedsTheNamesOfThoseWhoAreLost() {
+    void aRecoveryNeedsTheNamesOfTheLostMembers() {
         assertEquals(ExitCode.USAGE, concord("cluster", "recover"));
         assertEquals(ExitCode.USAGE, concord("cluster", "recover", "--lost=n2,", "--nod-id=n1"));
         assertEquals(ExitCode.USAGE, concord("cluster", "recover", "--lost=n2,"));

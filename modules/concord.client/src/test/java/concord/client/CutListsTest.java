@@ -143,7 +143,7 @@ class CutListsTest {
     }
 
     @Test
-    void aListThatNobodyGoesOnWithSaysSo() {
+    void aListThatCannotBeResumedFails() {
         try (Client impatient =
                         Client.builder(ways.one().address())
                                 .timeout(Duration.ofSeconds(10))

@@ -108,7 +108,7 @@ class CutsTest {
     }
 
     @Test
-    void whatCannotBeRepeatedTellsThatItsOutcomeIsUnknown() {
+    void aCallThatCannotBeRetriedReportsAnUnknownOutcome() {
         Store store = client.store();
         store.put("key", Value.of(0));
         ways.one().drop(true);
@@ -246,7 +246,7 @@ class CutsTest {
     }
 
     @Test
-    void aWatcherThatNobodyReadsGathersNothing() throws Exception {
+    void anUnreadWatcherAccumulatesNothing() throws Exception {
         int rounds = 150;
         try (Watcher watcher = client.store().watch(Watch.prefix("k"))) {
             for (int round = 0; round < rounds; round++) {
@@ -268,7 +268,7 @@ class CutsTest {
     }
 
     @Test
-    void aClosedWatcherLetsGoWhoWaits() throws Exception {
+    void closingAWatcherReleasesItsWaitingReader() throws Exception {
         Watcher watcher = client.store().watch(Watch.all());
         var waiting =
                 CompletableFuture.runAsync(
@@ -279,7 +279,7 @@ class CutsTest {
     }
 
     @Test
-    void aListIsWholeOrBegunAnew() {
+    void aListIsCompleteOrRestarted() {
         Store store = client.store();
         for (int i = 0; i < 10; i++) {
             concord.store().bulk(large(i));

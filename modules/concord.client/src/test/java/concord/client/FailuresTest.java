@@ -114,7 +114,7 @@ class FailuresTest {
     }
 
     @Test
-    void aTokenIsShownAndItsRefusalTold() throws Exception {
+    void aTokenIsSentAndItsRefusalReported() throws Exception {
         BlockingQueue<String> shown = new LinkedBlockingQueue<>();
         ServerInterceptor refusing =
                 new ServerInterceptor() {
@@ -250,7 +250,7 @@ class FailuresTest {
     }
 
     @Test
-    void aServerWithoutTlsIsToldAsThat() {
+    void aServerWithoutTlsIsReportedAsSuch() {
         try (Concord member = Concord.inMemory();
                 Served served = Served.over(member);
                 Client client = Client.connect(served.address().replace("http://", "https://"))) {
@@ -288,7 +288,7 @@ class FailuresTest {
     }
 
     @Test
-    void aClientThatIsClosedTellsWhatIsKnownOfAWrite() throws Exception {
+    void aClosedClientReportsTheKnownOutcomeOfAWrite() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         Server deaf =
                 server(
@@ -318,7 +318,7 @@ class FailuresTest {
     }
 
     @Test
-    void aRestoreWhoseAnswerIsLostTellsThatItsOutcomeIsUnknown() throws Exception {
+    void aRestoreWhoseAnswerIsLostReportsAnUnknownOutcome() throws Exception {
         Server losing =
                 server(
                         new ClusterGrpc.ClusterImplBase() {
@@ -358,7 +358,7 @@ class FailuresTest {
     }
 
     @Test
-    void whatCannotBeMeantIsRefusedAtOnce() {
+    void invalidArgumentsAreRefusedAtOnce() {
         for (String wrong :
                 new String[] {
                     "", "h1:4000", "ftp://h1", "http://", "http://h1/api", "http://h 1"

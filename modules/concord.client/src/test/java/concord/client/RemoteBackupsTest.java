@@ -130,7 +130,7 @@ class RemoteBackupsTest {
     }
 
     @Test
-    void whatIsDamagedIsRefusedWithWhatIsWrong() {
+    void aDamagedBackupIsRefusedWithTheReason() {
         fill(20);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         backups.create(out);

@@ -111,7 +111,7 @@ class TracesTest {
     }
 
     @Test
-    void whatIsNoTraceIsNotSent() throws Exception {
+    void anInvalidTraceIsNotSent() throws Exception {
         for (String none :
                 List.of("words", "00-" + "0".repeat(32) + "-" + "0".repeat(16) + "-00")) {
             current.set(none);
@@ -121,7 +121,7 @@ class TracesTest {
     }
 
     @Test
-    void whatTheWorkIsSaidToBelongToGoesFirst() throws Exception {
+    void anExplicitTraceContextTakesPrecedence() throws Exception {
         current.set(ONE);
         TraceContext.of(Optional.of(OTHER), Optional.of("vendor=1"))
                 .during(() -> client.store().get("key"));

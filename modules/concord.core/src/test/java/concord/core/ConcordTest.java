@@ -39,7 +39,7 @@ class ConcordTest {
     }
 
     @Test
-    void itTellsTheVersionsOfWhatItWrites() {
+    void itReportsTheVersionsOfItsFormats() {
         assertEquals(Set.of("backup", "command", "snapshot"), Concord.formats().keySet());
         assertEquals(List.of(1, 6, 7), List.copyOf(Concord.formats().values()));
     }

@@ -74,7 +74,7 @@ class FullStoreTest {
     }
 
     @Test
-    void whatMakesRoomGoesOnAndThenThereIsRoom() {
+    void writesThatFreeMemoryAreAcceptedAndMakeRoom() {
         fill(10_000);
         assertTrue(store.get("key1").isPresent());
         store.touch("key1", Duration.ofSeconds(60));

@@ -111,7 +111,7 @@ class KeyTest {
     }
 
     @Test
-    void nobodyCanChangeIt() {
+    void aKeyIsImmutable() {
         byte[] bytes = {'a', 'b'};
         Key key = Key.of(bytes);
         bytes[0] = 'x';

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SettingsTest {
 
     @Test
-    void whatIsNotSetHasItsDefault() {
+    void anUnsetSettingHasItsDefault() {
         Settings settings = Settings.defaults();
         for (Setting<?> setting : Settings.known()) {
             assertEquals(setting.defaultValue(), settings.get(setting));
@@ -66,7 +66,7 @@ class SettingsTest {
     }
 
     @Test
-    void allFaultsAreToldAtOnceOneALine() {
+    void allErrorsAreReportedAtOnceOnePerLine() {
         Map<String, String> texts =
                 Map.of(
                         "node.id", "-bad",

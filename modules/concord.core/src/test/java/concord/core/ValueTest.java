@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ValueTest {
 
     @Test
-    void ofAnObjectIsTheJsonThatJacksonMakesOfIt() {
+    void anObjectBecomesTheJsonThatJacksonWrites() {
         assertEquals(Value.json("\"text\""), Value.of("text"));
         assertEquals(
                 Value.json("[1,2.50,true]"), Value.of(List.of(1, new BigDecimal("2.50"), true)));
@@ -29,7 +29,7 @@ class ValueTest {
     }
 
     @Test
-    void whatJacksonCannotWriteIsRefused() {
+    void anObjectThatJacksonCannotWriteIsRefused() {
         assertThrows(ConcordException.InvalidRequest.class, () -> Value.of(new Object()));
         assertThrows(ConcordException.InvalidRequest.class, () -> Value.of("half \ud83e"));
     }
@@ -72,7 +72,7 @@ class ValueTest {
     }
 
     @Test
-    void nobodyCanChangeIt() {
+    void aValueIsImmutable() {
         byte[] bytes = {1, 2, 3};
         Value value = Value.raw(bytes);
         bytes[0] = 9;

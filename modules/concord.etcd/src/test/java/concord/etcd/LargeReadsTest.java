@@ -76,7 +76,7 @@ class LargeReadsTest {
     }
 
     @Test
-    void aStalledReaderHoldsUpNobody() throws IOException {
+    void aStalledReaderDoesNotBlockOthers() throws IOException {
         etcd.call("lease/grant", "{'ID':1,'TTL':600}");
         Iterator<JsonNode> watch = etcd.stream("watch", "{'create_request':{'key':<a>}}");
         watch.next();

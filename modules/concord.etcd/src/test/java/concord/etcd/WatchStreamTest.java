@@ -68,7 +68,7 @@ class WatchStreamTest {
     }
 
     @Test
-    void aSlowClientIsToldOfACompactionInsteadOfMissingEvents() {
+    void aSlowClientLearnsOfACompactionInsteadOfMissingEvents() {
         Iterator<JsonNode> stream = etcd.stream("watch", "{'create_request':{'key':<a>}}");
         JsonNode response = stream.next();
         Value large = Value.raw(new byte[256 << 10]);

@@ -122,7 +122,7 @@ class TxnFieldsTest {
     }
 
     @Test
-    void whatIsNullIsNotGiven() {
+    void aNullFieldIsTreatedAsAbsent() {
         assertEquals(
                 Txn.of(Put.of("a", Value.of(1)).lifetime(Lifetime.lease(7))),
                 operation(
@@ -185,7 +185,7 @@ class TxnFieldsTest {
                 "{\"compare\": [{\"key\": \"a\", \"target\": \"exists\", \"op\": \"<\","
                         + " \"value\": true}]}|must be = or != for 'exists'",
             })
-    void whatIsWrongIsNamed(@Nullable String json, String why) {
+    void anErrorNamesTheInvalidField(@Nullable String json, String why) {
         var wrong =
                 assertThrows(
                         ConcordException.InvalidRequest.class,

@@ -75,7 +75,7 @@ class AnnouncementFormatTest {
     }
 
     @Test
-    void whatIsCutOrLongerIsNoAnnouncement() {
+    void aTruncatedOrOverlongAnnouncementIsRefused() {
         byte[] datagram = format.write(KNOWN);
         for (int length = 0; length < datagram.length; length++) {
             byte[] cut = Arrays.copyOf(datagram, length);

@@ -31,7 +31,7 @@ class AnnouncementReceiverTest {
     private long sequence;
 
     @Test
-    void aMemberIsHeardAndToldOfOnce() {
+    void aMemberIsDiscoveredAndReportedOnce() {
         assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n2", TWO))));
         clock.pass(Duration.ofSeconds(1));
         assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n2", TWO))));
@@ -40,7 +40,7 @@ class AnnouncementReceiverTest {
     }
 
     @Test
-    void aStrangerIsNot() {
+    void anUnknownSenderIsRefused() {
         byte[] forged = new AnnouncementFormat("fedcba9876543210").write(from("n2", TWO));
         assertRefused(Verdict.FORGED, forged);
     }
@@ -77,7 +77,7 @@ class AnnouncementReceiverTest {
     }
 
     @Test
-    void whatComesBackIsNoNews() {
+    void aMembersOwnAnnouncementIsIgnored() {
         assertRefused(
                 Verdict.OWN,
                 format.write(
@@ -86,7 +86,7 @@ class AnnouncementReceiverTest {
     }
 
     @Test
-    void aSecondMemberWithThisIdIsToldApart() {
+    void aSecondMemberWithThisIdIsDetected() {
         assertRefused(Verdict.SAME_ID, format.write(from("n1", TWO)));
     }
 

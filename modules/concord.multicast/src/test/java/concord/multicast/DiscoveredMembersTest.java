@@ -31,7 +31,7 @@ class DiscoveredMembersTest {
     }
 
     @Test
-    void whoMovesIsAtItsNewAddressAlone() {
+    void aMovedMemberHasOnlyItsNewAddress() {
         assertTrue(members.heard(member("n1", 1)));
         assertFalse(members.heard(member("n1", 1)));
         assertTrue(members.heard(member("n1", 3)));

@@ -118,7 +118,7 @@ class MulticastDiscoveryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.1:7007", "example.com:7007", "[fd00::1]:7007", "239.1.1.1"})
-    void aGroupThatIsNoneIsRefused(String group) {
+    void anInvalidGroupIsRefused(String group) {
         String message =
                 refusal(ConcordException.InvalidRequest.class, group, new Peer("n1", ONE), SECRET);
         assertTrue(message.startsWith("cluster.multicast-group "), message);
@@ -140,7 +140,7 @@ class MulticastDiscoveryTest {
     }
 
     @Test
-    void whatIsClosedIsSilentAndCanBeClosedAgain() {
+    void aClosedDiscoveryIsSilentAndCanBeClosedAgain() {
         Discovery one = open("n1", ONE, SECRET);
         one.close();
         one.close();

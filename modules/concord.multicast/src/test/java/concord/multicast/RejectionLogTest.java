@@ -15,7 +15,7 @@ class RejectionLogTest {
     private final RejectionLog refusals = new RejectionLog(log, clock::nanoTime);
 
     @Test
-    void theFirstIsToldAtOnceAndTheNextAMinuteLater() {
+    void theFirstRejectionIsLoggedAtOnceAndTheNextAMinuteLater() {
         refusals.count(Verdict.FORGED);
         refusals.report();
         assertEquals(1, log.lines().size());
@@ -37,7 +37,7 @@ class RejectionLogTest {
     }
 
     @Test
-    void whatHappensWithoutAnAttackIsForDebugging() {
+    void harmlessRejectionsAreLoggedAtDebugLevel() {
         refusals.count(Verdict.OTHER_CLUSTER);
         refusals.count(Verdict.REPLAYED);
         refusals.report();
@@ -49,7 +49,7 @@ class RejectionLogTest {
     }
 
     @Test
-    void whatIsNotRefusedIsNotTold() {
+    void anAcceptedAnnouncementIsNotLogged() {
         refusals.count(Verdict.ACCEPTED);
         refusals.count(Verdict.OWN);
         refusals.report();

@@ -249,7 +249,7 @@ class MessagesTest {
     }
 
     @Test
-    void whatMembersTellOfThemselves() {
+    void membersAndTheirStatusRoundTrip() {
         Instant now = Instant.ofEpochMilli(5);
         for (Role role : Role.values()) {
             Member member = new Member("n1", "h:1", role, random.nextInt(3) - 1);

@@ -29,7 +29,7 @@ class ClusterClocksTest {
     @TempDir Path directory;
 
     @Test
-    void aNewLeaderWithAnotherWallClockNeitherEndsNorLengthensALife() {
+    void aNewLeaderWithAnotherWallClockNeitherEndsNorExtendsATtl() {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(CALM).start(directory)) {
             cluster.clocks().offset("n1", Duration.ofHours(-7));
             cluster.clocks().offset("n3", Duration.ofHours(9));
@@ -84,7 +84,7 @@ class ClusterClocksTest {
     /// Only n3 knows the log time when the others return, and it cannot lead because it missed
     /// their last writes.
     @Test
-    void aMemberThatLeadsBeforeItHasHeardOfALeaderAsksWhoWasUp() {
+    void aLeaderThatHasNotSeenAnotherAsksRunningMembersForTheTime() {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             while (ClusterFaultsTest.id(cluster.awaitLeader()).equals("n3")) {
                 cluster.awaitLeader().cluster().transfer("n1");

@@ -98,7 +98,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aPortThatIsTakenIsToldAsSuch() {
+    void aPortInUseIsReportedAsSuch() {
         try (TestCluster cluster = TestCluster.of(1).start(directory)) {
             String address = cluster.address("n1");
             Settings settings =
@@ -123,7 +123,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aMemberThatItsListDoesNotNameIsToldSo() {
+    void aMemberMissingFromItsOwnListIsRefused() {
         Settings settings =
                 Settings.parse(
                         Map.of(

@@ -73,7 +73,7 @@ class ClusterMembershipTest {
     }
 
     @Test
-    void leadershipIsHandedToWhoIsNamedByAnyMember() {
+    void anyMemberTransfersLeadershipToTheNamedOne() {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(CALM).start(directory)) {
             for (String next : List.of("n1", "n2", "n3", "n1")) {
                 cluster.member("n2").cluster().transfer(next);
@@ -101,7 +101,7 @@ class ClusterMembershipTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedWithTheReason() {
+    void anImpossibleChangeIsRefusedWithTheReason() {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(CALM).start(directory)) {
             Cluster members = cluster.member("n3").cluster();
             assertThrows(
@@ -120,7 +120,7 @@ class ClusterMembershipTest {
     /// A follower that was down while the log was cut gets the state as a snapshot, in chunks,
     /// while others write.
     @Test
-    void whoIsFarBehindGetsASnapshotWhileOthersWrite() {
+    void aMemberFarBehindGetsASnapshotWhileOthersWrite() {
         try (TestCluster cluster =
                         TestCluster.of(3)
                                 .electionTimeout(CALM)

@@ -22,7 +22,7 @@ class FormatsTest {
     @TempDir Path directory;
 
     @Test
-    void theNewFormatIsWrittenWhenTheLastMemberReadsItWhoeverLeads() {
+    void theNewFormatIsWrittenUnderAnyLeaderOnceTheLastMemberReadsIt() {
         try (Engines members = new Engines(directory, 3, Map.of())) {
             members.open(Map.of("n1", OLD, "n2", OLD, "n3", OLD));
             for (String id : members.ids()) {

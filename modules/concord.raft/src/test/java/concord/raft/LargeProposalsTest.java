@@ -84,7 +84,7 @@ class LargeProposalsTest {
     }
 
     @Test
-    void whatTheLogCannotCarryIsRefusedAndTheMemberGoesOn() {
+    void aProposalTooLargeForTheLogIsRefusedAndTheMemberContinues() {
         try (Concord concord = new Durable(directory).open()) {
             Put replace = Put.of("key", value(9 * MIB)).when(Condition.value(value(9 * MIB)));
             assertThrows(ConcordException.ValueTooLarge.class, () -> concord.store().put(replace));

@@ -16,7 +16,7 @@ class LeaderChangedTest {
     @TempDir Path directory;
 
     @Test
-    void aMemberTellsTheTermOfTheLeaderThatItSees() {
+    void aMemberReportsTheTermOfItsLeader() {
         assertEquals(1, termToldOnStart());
         assertEquals(2, termToldOnStart());
     }

@@ -135,7 +135,7 @@ class RecoverTest {
     }
 
     @Test
-    void whatOnlyThisMemberHasInItsLogCountsToo() {
+    void uncommittedEntriesOfThisMemberAreRecoveredToo() {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             Concord leader = cluster.awaitLeader();
             String id = leader.status().node();

@@ -81,7 +81,7 @@ class SmallestLimitTest {
     /// Proposes an entry that core would reject, like a member that does not know the others'
     /// limits yet.
     @Test
-    void whatGetsThroughIsRefusedByTheLeaderOnceAndTheMemberGoesOn() {
+    void anOversizedProposalIsRefusedByTheLeaderOnceAndTheMemberContinues() {
         Map<String, String> small = Map.of(LIMIT, "1MiB", "raft.election-timeout", "2s");
         try (Engines members =
                 new Engines(directory, 3, Map.of("n1", small, "n2", small, "n3", small))) {

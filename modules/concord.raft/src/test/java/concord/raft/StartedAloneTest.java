@@ -57,7 +57,7 @@ class StartedAloneTest {
 
     /// While it was alone it had no address that others could use.
     @Test
-    void aMemberThatBeganAloneIsReachedByThoseWhoJoinIt() {
+    void aMemberThatStartedAloneIsReachedByNewMembers() {
         try (Concord alone = Concord.open(settings(directory.resolve("n1")))) {
             alone.store().put("key", Value.of(1));
         }

@@ -271,7 +271,7 @@ public abstract class CoordinationContract extends QueryContract {
 
     /// Such a revision may predate a recovery, for example.
     @Test
-    void aWatchThatIsAheadOfTheStoreIsToldWhereItGoesOn() {
+    void aWatchAheadOfTheStoreLearnsWhereToResume() {
         long next = store().put("key", Value.of(1)).revision() + 1;
         var ahead =
                 fails(

@@ -98,7 +98,7 @@ public abstract class ManyCallersContract extends CoordinationContract {
     }
 
     @Test
-    void aKeyIsDeletedByExactlyOneOfThoseWhoTry() throws Exception {
+    void exactlyOneOfManyCallersDeletesAKey() throws Exception {
         for (int round = 0; round < 10; round++) {
             long revision = patient().put("key", Value.of(round)).revision();
             List<Deleted> answers = all(ignored -> patient().delete("key"));

@@ -106,7 +106,7 @@ public abstract class QueryContract extends StoreContract {
     }
 
     @Test
-    void whatIsFoundComesAsAStreamOfOneRevision() {
+    void resultsAreStreamedFromOneRevision() {
         people();
         store().indexes().create(Index.of("tags", "/tags"));
         Query users = Query.withPrefix("user/").where(Predicate.exists("/age"));
@@ -126,7 +126,7 @@ public abstract class QueryContract extends StoreContract {
     }
 
     @Test
-    void whatAPastRevisionShowedIsFound() {
+    void aQueryReadsAPastRevision() {
         people();
         store().indexes().create(Index.of("tags", "/tags"));
         long then = store().query(Query.all()).revision();
@@ -180,7 +180,7 @@ public abstract class QueryContract extends StoreContract {
     }
 
     @Test
-    void whatAQueryFindsIsDeletedAtOneRevision() {
+    void aDeleteByQueryTakesOneRevision() {
         people();
         long revision = store().put("last", Value.of(1)).revision();
         assertEquals(3, store().deleteWhere(Query.all().where(ADULTS)));

@@ -86,7 +86,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aPutTellsWhatItReplacedWhenAsked() {
+    void aPutReturnsThePreviousEntryOnRequest() {
         Put put = Put.of("key", Value.of("new")).returningPrevious();
         assertEquals(Optional.empty(), store().put(put).previous());
         long revision = store().put("key", Value.of("old")).revision();
@@ -104,7 +104,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aDeleteTellsWhatItRemovedWhenAsked() {
+    void aDeleteReturnsTheRemovedEntryOnRequest() {
         Delete delete = Delete.of("key").returningPrevious();
         assertEquals(Optional.empty(), store().delete(delete).previous());
         long revision = store().put("key", Value.of("value")).revision();
@@ -191,7 +191,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aKeyThatComesBackStartsAnew() {
+    void aRecreatedKeyStartsAtItsFirstVersion() {
         store().put("key", Value.of("first"));
         store().put("key", Value.of("second"));
         store().delete("key");

@@ -89,7 +89,7 @@ class FaultyNetworkTest {
     }
 
     @Test
-    void whatIsForgottenNeverArrives() {
+    void aForgottenMessageNeverArrives() {
         network.cut("a", "b");
         send("a", "b", "lost");
         network.forget();
@@ -149,7 +149,7 @@ class FaultyNetworkTest {
     }
 
     @Test
-    void whatAKilledMemberSendsOrShouldGetIsLost() {
+    void messagesFromAndToAKilledMemberAreLost() {
         Surroundings.Wire first = network.wire("a");
         network.cut("b", "a");
         send("b", "a", "held");

@@ -33,7 +33,7 @@ class KeptLeaseTest {
     }
 
     @Test
-    void whatBelongsToItLivesUntilItIsClosed() {
+    void itsKeysLiveUntilItIsClosed() {
         AtomicInteger losses = new AtomicInteger();
         try (KeptLease lease = KeptLease.grant(store, TTL)) {
             lease.onLost(losses::incrementAndGet);
@@ -51,7 +51,7 @@ class KeptLeaseTest {
     }
 
     @Test
-    void aLossIsToldOnceAlsoToListenersThatComeLater() throws InterruptedException {
+    void aLossIsReportedOnceEvenToLateListeners() throws InterruptedException {
         CountDownLatch told = new CountDownLatch(2);
         try (KeptLease lease = KeptLease.grant(store, TTL)) {
             lease.onLost(told::countDown);
@@ -64,7 +64,7 @@ class KeptLeaseTest {
     }
 
     @Test
-    void aLockTellsThatItIsLost() throws InterruptedException {
+    void aLockReportsItsLoss() throws InterruptedException {
         CountDownLatch told = new CountDownLatch(1);
         Lock lock = new Lock(store, "job", TTL);
         try (Lock.Held held = lock.acquire(Duration.ZERO).orElseThrow()) {

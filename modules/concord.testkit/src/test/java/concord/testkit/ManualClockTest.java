@@ -21,7 +21,7 @@ class ManualClockTest {
     private final ManualClock clock = new ManualClock(START);
 
     @Test
-    void itMovesOnlyWhenItIsTold() {
+    void itMovesOnlyWhenItIsAdvanced() {
         assertEquals(START, clock.instant());
         assertEquals(0, clock.nanoTime());
         clock.advance(Duration.ofSeconds(2));

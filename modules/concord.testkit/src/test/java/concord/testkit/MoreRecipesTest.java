@@ -49,7 +49,7 @@ class MoreRecipesTest {
     }
 
     @Test
-    void aWriterWhoWaitsIsNotOvertaken() throws Exception {
+    void aWaitingWriterIsNotOvertaken() throws Exception {
         Lock.Held reads = lock.read(Duration.ZERO).orElseThrow();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<Lock.Held> writer = threads.submit(() -> lock.write(LONG).orElseThrow());

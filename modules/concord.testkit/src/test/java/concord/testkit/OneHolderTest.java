@@ -109,12 +109,12 @@ class OneHolderTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHolderIsToldThatItsKeyWasDeleted(Recipe recipe) throws InterruptedException {
+    void aHolderLearnsThatItsKeyWasDeleted(Recipe recipe) throws InterruptedException {
         assertIsTold(recipe, () -> store.delete(entries().getFirst().key()));
     }
 
     @Test
-    void aHolderIsToldThatItsLeaseWasRevoked() throws InterruptedException {
+    void aHolderLearnsThatItsLeaseWasRevoked() throws InterruptedException {
         assertIsTold(
                 Recipe.LOCK,
                 () -> store.leases().revoke(entries().getFirst().lease().orElseThrow()));
@@ -127,7 +127,7 @@ class OneHolderTest {
     }
 
     @Test
-    void aHolderIsToldThatTheStoreWasRestoredWithoutIt() throws InterruptedException {
+    void aHolderLearnsThatTheStoreWasRestoredWithoutIt() throws InterruptedException {
         Runnable restore = backUp();
         assertIsTold(
                 Recipe.LOCK,

@@ -65,7 +65,7 @@ class RecipesTest {
     }
 
     @Test
-    void whoIsOutOfPatienceLeavesNothingBehind() {
+    void anAcquireThatTimesOutLeavesNothingBehind() {
         Lock lock = new Lock(store, "jobs", TTL);
         try (Lock.Held held = lock.acquire(PATIENCE).orElseThrow()) {
             assertTrue(lock.acquire(Duration.ofMillis(20)).isEmpty());
@@ -168,7 +168,7 @@ class RecipesTest {
     }
 
     @Test
-    void aRateLimiterLetsSoManyThroughAndTellsTheOthersHowLongToWait() throws Exception {
+    void aRateLimiterAdmitsUpToItsLimitAndReturnsTheWaitToOthers() throws Exception {
         RateLimiter limiter = new RateLimiter(store, "logins", 20, Duration.ofHours(1));
         AtomicInteger allowed = new AtomicInteger();
         together(() -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class WatchedMapTest {
 
     @Test
-    void itFollowsWhatChangesAndTellsOfIt() {
+    void itFollowsChangesAndNotifiesListeners() {
         try (Concord concord = Concord.inMemory()) {
             PrefixMap<Boolean> flags = concord.store().map("flags/", Boolean.class);
             flags.put("old", true);

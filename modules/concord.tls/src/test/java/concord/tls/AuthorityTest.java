@@ -117,7 +117,7 @@ class AuthorityTest {
                 "fe80::1%eth0",
                 "ä.example"
             })
-    void whatIsNoHostIsRefused(String host) {
+    void anInvalidHostIsRefused(String host) {
         ConcordException refused =
                 assertThrows(
                         ConcordException.InvalidRequest.class,

@@ -116,7 +116,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void whatIsNoPemIsNamed() throws Exception {
+    void aFileThatIsNotPemIsNamed() throws Exception {
         Files.write(certificate, member.certificate().getEncoded());
         assertRefused("cert.pem has no certificate in PEM", "openssl x509 -inform der -in");
         Files.writeString(certificate, member.certificatePem());
@@ -140,7 +140,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void whatIsDamagedIsNamed() throws IOException {
+    void aDamagedFileIsNamed() throws IOException {
         byte[] noise = "no certificate".getBytes(StandardCharsets.US_ASCII);
         Files.writeString(certificate, pem("CERTIFICATE", noise));
         assertRefused("raft.tls.cert", "cert.pem has a certificate that is damaged");
@@ -154,7 +154,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void anEncryptedKeyIsToldHowToBeDecrypted() throws IOException {
+    void anEncryptedKeyIsRefusedWithTheCommandToDecryptIt() throws IOException {
         String command = "openssl pkcs8 -topk8 -nocrypt -in " + key + " -out key.pem";
         Files.writeString(key, pem("ENCRYPTED PRIVATE KEY", new byte[100]));
         assertRefused("raft.tls.key " + key + " is encrypted", command);

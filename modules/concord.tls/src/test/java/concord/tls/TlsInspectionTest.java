@@ -62,7 +62,7 @@ class TlsInspectionTest {
     }
 
     @Test
-    void itNamesWhoExpiresFirst() throws IOException {
+    void itNamesTheCertificateThatExpiresFirst() throws IOException {
         TlsInspection all = inspect(UNTIL);
         assertEquals("CN=n1", all.nameOfFirst());
         assertEquals(UNTIL, all.until());

@@ -342,7 +342,7 @@ class AccessTest {
                         + " of"
                         + " the role is",
             })
-    void whatIsNoTokenOrRoleIsRefused(String path, String body, int status, String message)
+    void anInvalidTokenOrRoleIsRefused(String path, String body, int status, String message)
             throws Exception {
         HttpResponse<String> answer = send(admin, "POST", path, body);
         assertEquals(status, answer.statusCode(), answer.body());
@@ -350,7 +350,7 @@ class AccessTest {
     }
 
     @Test
-    void aWatchUnderWayEndsWhenItsTokenIsRevoked() throws Exception {
+    void anOpenWatchEndsWhenItsTokenIsRevoked() throws Exception {
         try (Wire wire = server.wire()) {
             wire.send(
                     "GET /api/v1/watch?prefix=a/ HTTP/1.1\nHost: test\nAuthorization: Bearer "
@@ -364,7 +364,7 @@ class AccessTest {
     }
 
     @Test
-    void whoeverTriesOnAndOnIsToldToWaitAndOthersAreNot() throws Exception {
+    void repeatedFailedLoginsAreThrottledAndOtherCallersAreNot() throws Exception {
         HttpResponse<String> last = get("ccd_wrong", "/status");
         for (int i = 0; i < 20; i++) {
             last = get("ccd_wrong", "/status");

@@ -104,7 +104,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void whatIsLoggedWhileAnAnswerIsSentStillBelongsToItsRequest() throws Exception {
+    void aRecordLoggedWhileAnAnswerIsSentBelongsToItsRequest() throws Exception {
         try (Concord concord =
                         Concord.inMemory(Settings.defaults(), List.of(trail), Surroundings.REAL);
                 TestServer server = TestServer.over(concord)) {
@@ -132,7 +132,7 @@ class AuditRoutesTest {
     }
 
     @Test
-    void whatIsNotUnderstoodIsRefused() throws Exception {
+    void invalidParametersAreRefused() throws Exception {
         for (String wrong :
                 List.of("from=yesterday", "limit=0", "order=up", "result=denied", "key=k")) {
             var answer = get("/audit?" + wrong);

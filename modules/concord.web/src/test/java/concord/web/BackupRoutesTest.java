@@ -134,7 +134,7 @@ class BackupRoutesTest {
     }
 
     @Test
-    void whatIsDamagedIsRefusedAndChangesNothing() throws Exception {
+    void aDamagedBackupIsRefusedAndChangesNothing() throws Exception {
         byte[] file = large();
         long revision = server.concord().status().revision();
         file[file.length / 2] ^= 1;

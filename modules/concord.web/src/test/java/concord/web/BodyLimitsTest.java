@@ -99,7 +99,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void aClientThatAsksFirstIsToldWithoutSending() throws Exception {
+    void aClientThatAsksFirstIsRefusedBeforeItSendsTheBody() throws Exception {
         try (Wire wire = server.wire()) {
             String head =
                     "PUT /api/v1/kv/%s HTTP/1.1\nHost: test\nExpect: 100-continue\nContent-Type: "
@@ -127,7 +127,7 @@ class BodyLimitsTest {
     }
 
     @Test
-    void aBodyThatNobodyWantsDoesNotHideTheAnswer() throws Exception {
+    void anUnreadBodyDoesNotHideTheAnswer() throws Exception {
         for (BodyPublisher body : List.of(sized(LIMIT), chunked(LIMIT), chunked(16 * LIMIT))) {
             Expect.refused(
                     404,

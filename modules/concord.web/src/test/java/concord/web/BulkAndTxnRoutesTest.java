@@ -74,7 +74,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void aKeyThatIsNoneAndTooManyOperations() throws Exception {
+    void anInvalidKeyAndTooManyOperationsAreRefused() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_KEY",
@@ -169,7 +169,7 @@ class BulkAndTxnRoutesTest {
                 "{\"success\":[{\"touch\":{\"key\":\"a\"}}]}|success[0].touch has no field 'ttl'",
                 "{\"then\":[]}|unknown field 'then' in the body",
             })
-    void aTransactionThatIsNone(String body, String message) throws Exception {
+    void anInvalidTransactionIsRefused(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/txn", body));
     }
 
@@ -187,7 +187,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
-    void whatIsMoreThanOneAnswerMayHaveIsRefused() throws Exception {
+    void resultsTooLargeForOneAnswerAreRefused() throws Exception {
         List<String> keys = List.of("a", "b", "c", "d", "e");
         for (String key : keys) {
             // Deflated it is a few kilobytes.

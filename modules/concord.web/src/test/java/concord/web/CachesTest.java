@@ -16,7 +16,7 @@ class CachesTest {
     }
 
     @Test
-    void keepNothingUnlessTheyAreToldSo() throws Exception {
+    void answersAreNotCachedByDefault() throws Exception {
         try (TestServer server = new TestServer()) {
             server.concord().store().put("a", Value.of(1));
             for (String path :

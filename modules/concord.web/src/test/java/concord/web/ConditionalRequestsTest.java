@@ -196,7 +196,7 @@ class ConditionalRequestsTest {
     }
 
     @Test
-    void aHeaderBesideAnotherCondition() throws Exception {
+    void aHeaderCombinedWithAnotherConditionIsRefused() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",

@@ -53,7 +53,7 @@ class CrowdedTest {
     }
 
     @Test
-    void deletesWhatSomebodyWantsToBeRidOf() throws IOException {
+    void stillServesDeletes() throws IOException {
         try (Wire third = server.wire()) {
             third.send("DELETE /api/v1/kv/a HTTP/1.1\nHost: test\n\n");
             assertEquals(200, third.receive().status());
@@ -83,7 +83,7 @@ class CrowdedTest {
     }
 
     @Test
-    void tellsClientsOfHttp2WhyBeforeTheyBegin() throws IOException {
+    void givesHttp2ClientsTheReasonBeforeTheyBegin() throws IOException {
         try (Wire third = server.wire()) {
             third.send("PRI * HTTP/2.0\n\nSM\n\n").send(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0});
             third.awaitText("http.connections-max");

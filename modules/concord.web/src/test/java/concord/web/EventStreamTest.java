@@ -65,7 +65,7 @@ class EventStreamTest {
     }
 
     @Test
-    void tellsHowFarAWatchWithoutEventsIs() throws Exception {
+    void reportsTheProgressOfAWatchWithoutEvents() throws Exception {
         assertEquals("retry: 1000\nid: 7\n\n:\nid: 7\n\n:\nid: 90\n\n", written("7", 7L, 90L));
     }
 

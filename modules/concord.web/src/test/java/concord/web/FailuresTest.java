@@ -117,7 +117,7 @@ class FailuresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Bug", "Damaged"})
-    void ofTheProgramGoToTheLogAndNotToTheClient(String failure) throws Exception {
+    void internalErrorsGoToTheLogAndNotToTheClient(String failure) throws Exception {
         BlockingQueue<LogRecord> records = new LinkedBlockingQueue<>();
         Handler recorder = recorder(records);
         LOG.addHandler(recorder);

@@ -51,7 +51,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void tellsThePortThatItTook() throws Exception {
+    void reportsThePortThatItTook() throws Exception {
         try (TestServer server = new TestServer()) {
             assertTrue(
                     server.address().matches("http://127\\.0\\.0\\.1:[1-9][0-9]*"),
@@ -99,7 +99,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void finishesARequestUnderWayBeforeItEnds() throws Exception {
+    void finishesARequestInProgressBeforeItEnds() throws Exception {
         try (TestServer server = new TestServer();
                 Wire wire = server.wire()) {
             sendUpToItsBody(wire);
@@ -163,7 +163,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void doesNotWaitForClientsThatHaveNothingUnderWay() throws Exception {
+    void doesNotWaitForIdleClients() throws Exception {
         // A busy machine may hold up one close for as long as a wait takes, and not each of them.
         Duration shortest = timeToCloseWithIdleClients();
         for (int i = 0; i < 9 && shortest.toMillis() >= 1000; i++) {

@@ -25,7 +25,7 @@ class IdleConnectionsTest {
     private final CountDownLatch done = new CountDownLatch(1);
 
     @Test
-    void areClosedButNotBeforeARequestUnderWayIsAnswered() throws Exception {
+    void areClosedButNotDuringARequest() throws Exception {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         List<Route> routes =
                 List.of(Route.get("/long", this::answerWhenDone), Route.get("/", _ -> answer()));

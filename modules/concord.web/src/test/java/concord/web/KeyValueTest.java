@@ -233,7 +233,7 @@ class KeyValueTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_100, 500_000})
-    void aValueIsCompressedForWhoTakesThat(int length) throws Exception {
+    void aValueIsCompressedForAClientThatAcceptsIt(int length) throws Exception {
         server.put("/kv/a", "{\"value\":\"" + "a".repeat(length) + "\"}");
 
         var answer = server.sendForBytes(server.to("/kv/a").header("Accept-Encoding", "gzip"));
@@ -299,7 +299,7 @@ class KeyValueTest {
     }
 
     @Test
-    void whatComesOverHttpIsWhatTheEmbeddedStoreHas() throws Exception {
+    void httpReturnsTheSameEntriesAsTheEmbeddedStore() throws Exception {
         server.put("/kv/a", "{\"value\":{\"n\":1}}");
         assertEquals(
                 Value.json("{\"n\":1}"), server.concord().store().get("a").orElseThrow().value());

@@ -140,7 +140,7 @@ class KeysInPathsTest {
     }
 
     @Test
-    void thatDifferOnlyInSlashesAreDifferentKeys() throws IOException {
+    void keysThatDifferOnlyInSlashesAreDistinct() throws IOException {
         try (Wire wire = server.wire()) {
             put(wire, "x/y");
             Expect.refused(404, "NOT_FOUND", "no key 'x//y'", request(wire, "GET", "x//y"));

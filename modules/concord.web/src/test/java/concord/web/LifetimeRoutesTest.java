@@ -24,7 +24,7 @@ class LifetimeRoutesTest {
     }
 
     @Test
-    void aTtlIsSetToldAndRemoved() throws Exception {
+    void aTtlIsSetReadAndRemoved() throws Exception {
         server.put("/kv/a", "{\"value\":1,\"ttl\":100}");
         Expect.ok("{\"ttl\":100}", server.get("/kv/a/ttl"));
         Expect.okBegins(

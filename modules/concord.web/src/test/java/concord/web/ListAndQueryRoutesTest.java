@@ -117,12 +117,12 @@ class ListAndQueryRoutesTest {
                 "?revision=7|revision is 7",
                 "?timeout=soon|timeout is 'soon'; it must be a duration",
             })
-    void aListThatIsNone(String query, String message) throws Exception {
+    void anInvalidListRequestIsRefused(String query, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.get("/kv" + query));
     }
 
     @Test
-    void whatIsForgottenIsToldBeforeTheAnswerBegins() throws Exception {
+    void aCompactedRevisionIsRefusedBeforeTheAnswerBegins() throws Exception {
         letters();
         store.compact(3);
         Expect.refused(410, "COMPACTED", "the oldest available is 3", server.get("/kv?revision=1"));
@@ -158,7 +158,7 @@ class ListAndQueryRoutesTest {
         "identity,0",
         "br,0",
     })
-    void aValueIsCompressedOnlyForWhoTakesIt(String accepted, int compressed) throws Exception {
+    void aValueIsCompressedOnlyForAClientThatAcceptsIt(String accepted, int compressed) throws Exception {
         store.put("a", Value.of("x".repeat(5_000)));
         store.put("b", Value.of("x"));
         var large = server.sendForBytes(server.to("/kv/a").header("Accept-Encoding", accepted));
@@ -241,7 +241,7 @@ class ListAndQueryRoutesTest {
                 "{\"sort\":\"key\"}|'sort' is not known here",
                 "{\"cursor\":1}|cursor must be a text",
             })
-    void aQueryThatIsNone(String body, String message) throws Exception {
+    void anInvalidQueryIsRefused(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/query", body));
     }
 

@@ -233,7 +233,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void plainHttpIsCutAndHarmsNobody() throws Exception {
+    void plainHttpIsCutWithoutAffectingOthers() throws Exception {
         try (HttpEndpoint server = start();
                 TlsWire other = new TlsWire(server.address(), OURS.trusting(null))) {
             for (int i = 0; i < 3; i++) {
@@ -255,7 +255,7 @@ class ListenerTlsTest {
     }
 
     @Test
-    void aCloseFinishesWhatIsUnderWayOverTlsToo() throws Exception {
+    void aCloseFinishesRequestsInProgressOverTlsToo() throws Exception {
         HttpEndpoint server = start();
         try (TlsWire idle = new TlsWire(server.address(), OURS.trusting(null))) {
             assertEquals(NOBODY, idle.get("/who"));

@@ -154,7 +154,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whatLiesOutsideOfTheApiSaysSo() throws Exception {
+    void pathsOutsideTheApiAreMarked() throws Exception {
         Set<String> outside = new TreeSet<>();
         JsonNode document = document();
         document.path("paths")

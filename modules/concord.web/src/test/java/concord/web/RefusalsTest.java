@@ -192,7 +192,7 @@ class RefusalsTest {
     }
 
     @Test
-    void anAcceptHeaderThatIsNone() throws Exception {
+    void anInvalidAcceptHeaderIsRefused() throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",

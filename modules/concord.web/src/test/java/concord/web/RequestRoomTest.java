@@ -126,13 +126,13 @@ class RequestRoomTest {
     }
 
     @Test
-    void whatAClientLeavesBehindIsGivenBack() throws Exception {
+    void theRoomOfADisconnectedClientIsReleased() throws Exception {
         sendAlmost().close();
         Await.until("the room is free", () -> isTaken(LARGEST));
     }
 
     @Test
-    void whatIsRefusedGivesItsRoomBack() throws Exception {
+    void aRefusedRequestReleasesItsRoom() throws Exception {
         for (int i = 0; i < 3; i++) {
             assertEquals(413, put("refused", LARGEST + 1).statusCode());
             assertEquals(400, server.put("/kv/a", "{".repeat(LARGE)).statusCode());

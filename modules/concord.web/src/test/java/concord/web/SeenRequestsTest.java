@@ -132,7 +132,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void whatIsNotThereHasNoRouteAndMethodsAreThoseOfHttp() throws Exception {
+    void unknownPathsAndMethodsAreNotReportedByName() throws Exception {
         try (Concord concord =
                         Concord.inMemory(
                                 Settings.defaults(), List.of(observer), Surroundings.REAL);

@@ -27,7 +27,7 @@ class StatusTest {
     }
 
     @Test
-    void ofAMemberThatServes() throws Exception {
+    void aServingMemberReportsItsStatus() throws Exception {
         server.put("/kv/a", "{\"value\":\"one\"}");
         server.put("/kv/b", "{\"value\":\"two\"}");
         Status status = server.concord().status();
@@ -54,7 +54,7 @@ class StatusTest {
     }
 
     @Test
-    void ofAMemberThatDoesNotServeIsToldAsWell() throws Exception {
+    void aMemberThatDoesNotServeReportsItsStatusToo() throws Exception {
         server.concord().close();
 
         HttpResponse<String> answer = server.get("/status");

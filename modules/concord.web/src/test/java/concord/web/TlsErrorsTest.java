@@ -81,7 +81,7 @@ class TlsErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"required", "optional"})
-    void clientsAreAskedForAndNobodySaysWhoMaySign(String clientAuth) {
+    void clientCertificatesWithoutAnAuthorityAreRefused(String clientAuth) {
         assertEquals(
                 "tls.client-auth is '"
                         + clientAuth
@@ -91,7 +91,7 @@ class TlsErrorsTest {
     }
 
     @Test
-    void aValueThatIsNone() {
+    void anInvalidClientAuthValueIsRefused() {
         ConcordException refused =
                 assertThrows(
                         ConcordException.InvalidRequest.class,

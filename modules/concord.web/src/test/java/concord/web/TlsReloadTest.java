@@ -149,7 +149,7 @@ class TlsReloadTest {
     /// As a user would: with curl.
     @Test
     @Tag("system")
-    void curlTrustsTheAuthorityAndNobodyElse() throws Exception {
+    void curlTrustsOnlyTheAuthority() throws Exception {
         Files.writeString(directory.resolve("other.pem"), STRANGE.pem());
         KeyedCertificate app = OURS.client("app");
         Files.writeString(directory.resolve("client.pem"), app.certificatePem());

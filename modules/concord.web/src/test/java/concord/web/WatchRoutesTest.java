@@ -133,7 +133,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void theEventsOfARevisionAreToldApartSoThatACutBetweenThemLosesNone() throws Exception {
+    void theEventsOfARevisionHaveDistinctIdsSoThatACutLosesNone() throws Exception {
         store.txn(
                 Txn.of(
                         Put.of("a", Value.of(1)),
@@ -197,7 +197,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void whatIsForgottenIsRefusedWithTheRevisionToBeginFrom() throws Exception {
+    void aCompactedRevisionIsRefusedWithTheRevisionToResumeFrom() throws Exception {
         for (int i = 0; i < 5; i++) {
             store.put("a", Value.of(i));
         }

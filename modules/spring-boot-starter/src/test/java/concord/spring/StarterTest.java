@@ -87,7 +87,7 @@ class StarterTest {
     }
 
     @Test
-    void healthAndMetricsTellOfIt() {
+    void healthAndMetricsReportTheStore() {
         inMemory.run(context -> {
             context.getBean(Store.class).put("a", Value.of(1));
             var health = requireNonNull(context.getBean(HealthIndicator.class).health());

@@ -25,7 +25,7 @@ final class TrialTest {
         "jraft, async:100, true",
         "jraft, vt:10, true",
     })
-    void whatWasAcknowledgedIsThere(String target, String load, boolean reopen) throws Exception {
+    void acknowledgedPutsAreReadBack(String target, String load, boolean reopen) throws Exception {
         var result = trial(target, load, reopen).run();
         assertTrue(result.calls() > 0);
         assertEquals(10_000, result.verified());

@@ -111,7 +111,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void whatIsNotUnderstoodIsRefused() {
+    void invalidArgumentsAreRefused() {
         assertEquals(ExitCode.USAGE, audit("query", "--from", "yesterday"));
         assertTrue(err().contains("--from is 'yesterday'"), err());
         assertTrue(err().contains("see 'concord audit query --help'"), err());
@@ -127,7 +127,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void verifyTellsWhereTheChainStandsAndWhatBreaksIt() throws IOException {
+    void verifyReportsTheEndOfTheChainAndAnyBreak() throws IOException {
         assertEquals(ExitCode.OK, audit("verify"), this::err);
         String anchor = out().replaceAll("(?s).*newest line +(\\S+).*", "$1");
         assertTrue(out().startsWith("The audit trail is intact: "), out());
@@ -205,7 +205,7 @@ class AuditCommandsTest {
     }
 
     @Test
-    void aMemberWithoutATrailIsTold() {
+    void aMissingTrailIsReported() {
         Terminal terminal =
                 new Terminal(
                         new PrintStream(out, true, StandardCharsets.UTF_8),

@@ -82,7 +82,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void aFileThatIsNoBackupIsAFailureAndANameThatIsNoneIsRefused() throws IOException {
+    void anInvalidBackupFileFailsAndAnInvalidNameIsRefused() throws IOException {
         try (Commands concord = commands()) {
             Files.writeString(directory.resolve("other"), "something else");
             concord.run("backup", "verify", "other").failed();

@@ -100,7 +100,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void programsAreToldWhereTheFilesAre() {
+    void jsonOutputNamesTheFiles() {
         assertEquals(ExitCode.OK, generate("--out", "here", "-o", "json"));
         assertEquals(
                 "{\"valid_until\":\"TIME\",\"hosts\":[\"localhost\",\"127.0.0.1\",\"::1\"],"
@@ -143,7 +143,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void overwritesNothingUnlessItIsToldTo() throws Exception {
+    void overwritesNothingWithoutForce() throws Exception {
         Files.createDirectory(directory.resolve("certs"));
         Files.writeString(directory.resolve("certs/client.pem"), "precious");
 
@@ -230,7 +230,7 @@ class GenerateCommandTest {
     }
 
     @Test
-    void whatIsNoAuthoritySignsNothing() throws Exception {
+    void anInvalidAuthoritySignsNothing() throws Exception {
         assertEquals(ExitCode.FAILED, generate("--ca", "nowhere", "--out", "n2"));
         generate();
         Files.copy(

@@ -67,7 +67,7 @@ class ConfigurationFileTest {
     }
 
     @Test
-    void otherFilesAreNobodysSettings() throws IOException {
+    void unrelatedFilesAreNotTakenForSettings() throws IOException {
         Files.createFile(directory.resolve("other.yaml"));
         Files.createFile(directory.resolve("concord.yaml.bak"));
 

@@ -53,7 +53,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void whatEtcdAndConsulWriteIsDecoded() throws Exception {
+    void exportsOfEtcdAndConsulAreDecoded() throws Exception {
         List<Put> expected = List.of(Put.of("db", Value.of("pg")), Put.of("n", Value.json("5")));
 
         assertEquals(
@@ -117,7 +117,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void whatIsExportedIsImported() throws Exception {
+    void anExportedEntryCanBeImported() throws Exception {
         Entry entry =
                 new Entry(
                         Key.of(new byte[] {(byte) 0xff, 0}),
@@ -147,7 +147,7 @@ class ImportedLineTest {
     }
 
     @Test
-    void whatHasExpiredIsNoPutAndWhatHasALeaseSaysSo() throws Exception {
+    void expiredAndLeasedEntriesAreRecognized() throws Exception {
         String line =
                 "{\"key\":\"k\",\"value\":1,\"expires_at\":\"2026-11-26T12:00:00Z\",\"lease\":5}";
 

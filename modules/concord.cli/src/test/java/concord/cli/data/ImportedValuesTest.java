@@ -56,7 +56,7 @@ class ImportedValuesTest {
     }
 
     @Test
-    void whatFollowsOnTheFirstLineBelongsToIt() throws Exception {
+    void trailingTextBelongsToTheFirstLine() throws Exception {
         assertEquals(List.of("1 {\"a\":1} {\"b\":2}"), values("{\"a\":1} {\"b\":2}\n"));
         assertEquals(List.of("1 nonsense", "2 {}"), values("nonsense\n{}"));
     }

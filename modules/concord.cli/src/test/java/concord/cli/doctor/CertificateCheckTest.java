@@ -58,7 +58,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void whatFitsIsFine() {
+    void matchingFilesPass() {
         assertEquals(
                 Optional.of(
                         Finding.ok(
@@ -80,7 +80,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void aKeyWithoutItsCertificateIsTold() {
+    void aKeyWithoutItsCertificateIsReported() {
         Finding finding =
                 new CertificateCheck(NOW)
                         .ofServer(
@@ -99,7 +99,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void theKeyOfAnotherIsTold() {
+    void theKeyOfAnotherCertificateIsReported() {
         Finding finding = member(NOW, "n2.key", "10.0.0.1").orElseThrow();
 
         assertEquals(Finding.State.FAILED, finding.state());
@@ -109,7 +109,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void aMissingFileIsTold() {
+    void aMissingFileIsReported() {
         Finding finding = member(NOW, "n3.key", "10.0.0.1").orElseThrow();
 
         assertEquals(Finding.State.FAILED, finding.state());
@@ -118,7 +118,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void whatHasExpiredFailsAndWhatWillSoonIsAWarning() {
+    void anExpiredCertificateFailsAndAnExpiringOneWarns() {
         assertEquals(
                 Finding.State.FAILED,
                 member(UNTIL.plusSeconds(1), "n1.key", "10.0.0.1").orElseThrow().state());

@@ -88,7 +88,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void whoIsFarBehindIsTold() {
+    void aLaggingMemberIsReported() {
         assertEquals(Finding.State.WARNING, of("lag", n1(MEMBERS.formatted("1001", "0"))).state());
     }
 
@@ -116,7 +116,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void whoDoesNotTellIsAskedForAToken() {
+    void aRefusedStatusRequestAsksForAToken() {
         ProbeResult closed =
                 new ProbeResult(
                         "http://n1:4000",

@@ -50,7 +50,7 @@ class DataCheckTest {
     }
 
     @Test
-    void aDirectoryOfAnotherMemberIsTold() throws IOException {
+    void aDirectoryOfAnotherMemberIsReported() throws IOException {
         Path format = directory.resolve("format");
         Files.writeString(format, "cluster.name=concord\nformat=1\nnode.id=n1\n");
         assertEquals(Finding.State.OK, of(directory).getFirst().state());
@@ -90,7 +90,7 @@ class DataCheckTest {
     }
 
     @Test
-    void tooLittleRoomIsTold() throws IOException {
+    void lowDiskSpaceIsReported() throws IOException {
         assertEquals(Finding.State.FAILED, of(directory, Long.MAX_VALUE, 1).get(2).state());
         Finding soon = of(directory, 1, Long.MAX_VALUE / 4).get(2);
         assertEquals(Finding.State.WARNING, soon.state());

@@ -22,7 +22,7 @@ class DataOwnerTest {
     }
 
     @Test
-    void onesOwnDataAreNoStrangers() throws IOException {
+    void ownDataHasNoOtherOwner() throws IOException {
         assertEquals(Optional.empty(), DataOwner.stranger(directory));
         Files.createFile(directory.resolve("format"));
         assertEquals(Optional.empty(), DataOwner.stranger(directory));
@@ -50,7 +50,7 @@ class DataOwnerTest {
     }
 
     @Test
-    void whatIsNotThereIsNobodys() throws IOException {
+    void aMissingDirectoryHasNoOwner() throws IOException {
         assertEquals(Optional.empty(), DataOwner.stranger(directory.resolve("absent")));
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MachineCheckTest {
 
     @Test
-    void theVersionIsToldFirst() {
+    void theVersionIsReportedFirst() {
         Finding version = new MachineCheck(1).findings().getFirst();
 
         assertEquals("version", version.check());

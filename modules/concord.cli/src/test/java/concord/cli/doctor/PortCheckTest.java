@@ -45,7 +45,7 @@ class PortCheckTest {
     }
 
     @Test
-    void aPortThatAStrangerHasIsSaidWithHisName() {
+    void aPortInUseIsReportedWithItsProcess() {
         Finding finding = check(FREE, true).finding(() -> false);
 
         assertEquals(Finding.State.FAILED, finding.state());
@@ -75,7 +75,7 @@ class PortCheckTest {
     }
 
     @Test
-    void hostsThatAreNotOursAreTold() {
+    void hostsOfOtherMachinesAreReported() {
         Finding unknown =
                 new PortCheck(FREE, "raft.port", "no.such.host.invalid", 7000, true)
                         .finding(() -> false);

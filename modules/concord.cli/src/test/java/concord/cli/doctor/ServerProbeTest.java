@@ -103,14 +103,14 @@ class ServerProbeTest {
     }
 
     @Test
-    void aRefusalIsTold() throws IOException {
+    void aRefusalIsReported() throws IOException {
         answer(401, "{\"error\":{\"message\":\"no token\"}}");
 
         assertEquals("no token", probe.ask(endpoint()).refusal());
     }
 
     @Test
-    void whatIsNoServerOfOursIsTold() throws IOException {
+    void aServerOtherThanConcordIsReported() throws IOException {
         Thread.ofVirtual()
                 .start(() -> {
                     try (Socket socket = listener.accept()) {
@@ -128,7 +128,7 @@ class ServerProbeTest {
     }
 
     @Test
-    void nobodyIsNoMember() throws IOException {
+    void aClosedPortIsNotAMember() throws IOException {
         listener.close();
 
         assertFalse(probe.isMember(endpoint()));

@@ -56,7 +56,7 @@ class KeyCommandsTest {
                 "\"quoted\"|\"quoted\"|quoted",
                 "tür|\"tür\"|tür",
             })
-    void whatIsJsonIsPutAsJsonAndWhatIsNotAsAText(String argument, String json, String printed) {
+    void validJsonIsPutAsJsonAndAnythingElseAsAString(String argument, String json, String printed) {
         assertEquals("revision 1", concord.run("put", "k", "--", argument).ok());
 
         assertEquals(Value.json(json), stored("k"));
@@ -68,7 +68,7 @@ class KeyCommandsTest {
             delimiter = '|',
             quoteCharacter = '\0',
             value = {"{\"a\":1", "[1,]", "\"open", "{\"a\":1,\"a\":2}"})
-    void whatLooksLikeJsonAndIsNotIsRefusedAndCanBePutAsAText(String argument) {
+    void malformedJsonIsRefusedButCanBePutAsAString(String argument) {
         String refused = concord.run("put", "k", argument).refused();
         assertTrue(refused.startsWith("concord: value is not a JSON value: "), refused);
         assertTrue(refused.contains("use --text"), refused);
@@ -147,7 +147,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void whatWasThereBeforeIsPrintedWhenItIsAskedFor() {
+    void thePreviousValueIsPrintedOnRequest() {
         concord.run("put", "k", "old").ok();
 
         assertEquals(
@@ -204,7 +204,7 @@ class KeyCommandsTest {
                 "--if-where=/a = 1",
                 "--previous",
             })
-    void whatAsksForOneKeyDeletesNoneOfAPrefix(String option) {
+    void optionsForOneKeyNeverDeleteAPrefix(String option) {
         concord.run("put", "a/1", "1").ok();
 
         String refused = concord.run("delete", "--prefix", "a/", option).refused();
@@ -242,7 +242,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void nobodyAtTheEndpointIsSaidAtOnceAndWhatToDo() {
+    void anUnreachableEndpointIsReportedAtOnceWithAdvice() {
         var ended = concord.run("get", "k", "--endpoint", "http://127.0.0.1:1");
 
         assertEquals(
@@ -256,7 +256,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void ofSeveralEndpointsOneThatAnswersIsAsked() {
+    void anEndpointThatAnswersIsChosenFromSeveral() {
         String endpoint = concord.address();
 
         concord.run("put", "k", "1", "--endpoint", "127.0.0.1:1," + endpoint).ok();
@@ -264,7 +264,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void whatIsSurelyMeantOtherwiseIsAskedFor() throws IOException {
+    void aLikelyMistakeInAValueIsRefusedWithAHint() throws IOException {
         Files.writeString(directory.resolve("settings.json"), "// of the app\n{\"a\": 1}");
         String commented = concord.run("put", "k", "--file", "settings.json").refused();
         assertTrue(commented.contains("JSON has no comments"), commented);

@@ -72,7 +72,7 @@ class PredicatesTest {
                 "/s = \"done",
                 "/s = 'a' or 'b'",
             })
-    void aFormOfAnotherLanguageIsRefusedAndNotTakenForAText(String typed) {
+    void foreignSyntaxIsRefusedAndNotTakenForAString(String typed) {
         var refusal = assertThrows(UsageException.class, () -> Predicates.parse(typed));
         assertTrue(String.valueOf(refusal.getMessage()).contains(typed), refusal.getMessage());
     }

@@ -46,7 +46,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void theTermIsToldAsSoonAsThereIsOne() {
+    void theTermIsLoggedAsSoonAsItIsKnown() {
         lines.term(7);
 
         String line = publish(event(Level.WARNING, "odd"));
@@ -55,7 +55,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void whatIsToldWithinARequestHasItsIdAndItsTrace() {
+    void aRecordLoggedWithinARequestHasItsIdAndTrace() {
         String line =
                 new CurrentRequest("a1b2-3", TRACE).during(() -> publish(event(Level.INFO, "x")));
 
@@ -68,7 +68,7 @@ class JsonLinesTest {
     }
 
     @Test
-    void whateverTheMessageIsTheObjectStaysOnItsLine() {
+    void anyMessageStaysOnOneLine() {
         LogRecord event = event(Level.SEVERE, "a \"b\" \\ \n\t\u0001 é");
         event.setThrown(new IllegalStateException("why"));
 

@@ -93,7 +93,7 @@ class ServerTest {
     }
 
     @Test
-    void whatWasOpenWhenTheStartFailedIsClosedByAStop() {
+    void aStopClosesThePartsOpenedByAFailedStart() {
         Server server =
                 server(
                         endpoint("one"),
@@ -113,7 +113,7 @@ class ServerTest {
     }
 
     @Test
-    void aStopThatTakesTooLongTellsWhatWasNotFinished() {
+    void aStopThatTimesOutNamesTheUnfinishedParts() {
         CountDownLatch released = new CountDownLatch(1);
         Server server = server(new Scripted("slow", () -> {}, () -> await(released)));
         server.start(Settings.defaults());
@@ -125,7 +125,7 @@ class ServerTest {
     }
 
     @Test
-    void aPartThatFailsToStopIsToldAndTheOthersStop() {
+    void aPartThatFailsToStopIsReportedAndTheOthersStop() {
         Server server =
                 server(
                         endpoint("one"),

@@ -28,7 +28,7 @@ class OutputTest {
     }
 
     @Test
-    void aFullDiskIsToldAndAReaderThatHasGoneIsNot() {
+    void aFullDiskIsReportedButAClosedPipeIsNot() {
         assertEquals(
                 "cannot write the output: No space left on device",
                 failure("No space left on device").getMessage());
@@ -36,7 +36,7 @@ class OutputTest {
     }
 
     @Test
-    void whatIsPrintedIsWrittenWhenItIsFlushed() {
+    void outputIsWrittenWhenItIsFlushed() {
         var bytes = new ByteArrayOutputStream();
         Output out = new Output(bytes, StandardCharsets.UTF_8);
         out.print("gr\u00fcn");

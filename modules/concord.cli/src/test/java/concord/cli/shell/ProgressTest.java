@@ -86,7 +86,7 @@ class ProgressTest {
     }
 
     @Test
-    void whereNobodyKnowsHowMuchThereIsItCounts() {
+    void showsACountWhenTheTotalIsUnknown() {
         try (Progress progress = progress(true, 0)) {
             pass(Duration.ofSeconds(1));
             progress.at(1_234);
@@ -124,7 +124,7 @@ class ProgressTest {
     }
 
     @Test
-    void whatIsOverIsOverForOneWhoIsInterruptedToo() {
+    void anInterruptedThreadClosesTheDisplayAndStaysInterrupted() {
         Thread.currentThread().interrupt();
         try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal(true), "backup")) {
             assertTrue(Thread.currentThread().isInterrupted());
@@ -133,7 +133,7 @@ class ProgressTest {
     }
 
     @Test
-    void aScriptIsNotToldThatItWaits() {
+    void aScriptGetsNoWaitingNotice() {
         try (ElapsedTimeDisplay _ = new ElapsedTimeDisplay(terminal(false), "backup")) {
             assertEquals("", shown());
         }

@@ -62,7 +62,7 @@ class GrantTest {
     }
 
     @Test
-    void ofAQueryItsKeysCountAndNothingElse() {
+    void onlyTheKeyRangeOfAQueryIsChecked() {
         List<Query> held =
                 List.of(
                         Query.withPrefix("a/"),

@@ -87,7 +87,7 @@ class CodecTest {
     }
 
     @Test
-    void whatIsCutShortIsDamage() {
+    void truncatedBytesAreDamaged() {
         Seeds.each(
                 20,
                 random -> {

@@ -48,13 +48,13 @@ class CommandTest {
 
     @ParameterizedTest
     @MethodSource("makingRoom")
-    void whatRemovesOrEndsOrProlongsAddsNoData(Command command) {
+    void removalsAndRenewalsAddNoData(Command command) {
         assertFalse(command.addsData());
     }
 
     @ParameterizedTest
     @MethodSource("adding")
-    void whatSetsOrMakesSomethingAddsData(Command command) {
+    void commandsThatSetOrCreateAddData(Command command) {
         assertTrue(command.addsData());
     }
 

@@ -108,7 +108,7 @@ class GuardTest {
     }
 
     @Test
-    void whatARoleGrantsIsAskedAnew() {
+    void theGrantsOfARoleAreCheckedOnEveryCall() {
         Store store = concord.as(token(onA(Permission.READ)).secret()).store();
         assertThrows(ConcordException.Forbidden.class, () -> store.put("a/1", Value.of("value")));
         inside.roles().put(new AccessRole("own", List.of(onA(Permission.WRITE))));
@@ -181,7 +181,7 @@ class GuardTest {
     }
 
     @Test
-    void aPublisherToldOfNothingThatMayNotBeRead() {
+    void aPublisherDeliversNoForbiddenKeys() {
         Store store = concord.as(token(onA(Permission.READ)).secret()).store();
         CompletableFuture<Throwable> failed = new CompletableFuture<>();
         store.publisher(Watch.prefix("b/"))
@@ -209,7 +209,7 @@ class GuardTest {
     }
 
     @Test
-    void aStreamUnderWayEndsWithItsToken() {
+    void anOpenStreamEndsWithItsToken() {
         for (int i = 0; i < 10; i++) {
             inside.store().put("a/" + i, Value.of(i));
         }
@@ -225,7 +225,7 @@ class GuardTest {
     }
 
     @Test
-    void aUniqueIndexTellsNothingOfOtherKeys() {
+    void aUniqueIndexRevealsNoOtherKeys() {
         inside.store().indexes().create(Index.of("name", "/name").asUnique());
         inside.store().put("b/secret", Value.json("{\"name\":\"ada\"}"));
         Store store = concord.as(token(onA(Permission.WRITE)).secret()).store();
@@ -242,7 +242,7 @@ class GuardTest {
     }
 
     @Test
-    void nobodyTakesPartInAnothersLease() {
+    void aCallerCannotUseAnothersLease() {
         long lease = inside.store().leases().grant(Duration.ofHours(1)).id();
         inside.store().put(Put.of("b/1", Value.of("value")).lease(lease));
         Store store =
@@ -270,7 +270,7 @@ class GuardTest {
     }
 
     @Test
-    void whatIsRefusedSaysWhatIsMissing() {
+    void aRefusalNamesTheMissingPermission() {
         IssuedToken issued = token(onA(Permission.READ));
         Store store = concord.as(issued.secret()).store();
         String said =

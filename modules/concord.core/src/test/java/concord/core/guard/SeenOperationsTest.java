@@ -110,7 +110,7 @@ class SeenOperationsTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void whatIsRefusedIsSeen(GuardedOperation operation) {
+    void aRefusedOperationIsObserved(GuardedOperation operation) {
         Target target = target();
         var issued = concord.access().tokens().create("nobody", List.of("viewer"));
         Access access = concord.admit(Optional.of(issued.secret()), THERE);
@@ -141,7 +141,7 @@ class SeenOperationsTest {
     }
 
     @Test
-    void readsTellTheirConsistencyAndWritesNone() {
+    void readsReportTheirConsistencyAndWritesDoNot() {
         concord.store().reading(Consistency.STRONG).get("k");
         assertEquals(Optional.of(Consistency.STRONG), recorder.last().call().consistency());
         concord.store().put("k", Value.of(1));
@@ -149,7 +149,7 @@ class SeenOperationsTest {
     }
 
     @Test
-    void whoIsNotLetInIsSeen() {
+    void aRefusedLoginIsObserved() {
         assertThrows(
                 ConcordException.Unauthorized.class,
                 () -> concord.admit(Optional.of("ccd_wrong"), THERE));

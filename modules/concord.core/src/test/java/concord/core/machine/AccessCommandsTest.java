@@ -122,14 +122,14 @@ class AccessCommandsTest {
     }
 
     @Test
-    void anAdminOfAPrefixIsNone() {
+    void anAdminOfAPrefixIsNotAFullAdmin() {
         driver.ride(role("part", Grant.onPrefix("a/", Permission.ADMIN)));
         driver.ride(create("secret", "part"));
         assertFalse(table().hasAdmin());
     }
 
     @Test
-    void whatCannotBeIsRefusedAndChangesNothing() {
+    void invalidCommandsAreRefusedAndChangeNothing() {
         driver.ride(create("secret", "viewer"));
         refused(Reply.Reason.NOT_FOUND, "there is no role 'x'", create("other", "x"));
         refused(Reply.Reason.CONDITION_FAILED, "this secret already", create("secret", "admin"));

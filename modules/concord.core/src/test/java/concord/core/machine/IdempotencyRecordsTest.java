@@ -64,7 +64,7 @@ class IdempotencyRecordsTest {
 
     /// Older states hold the fingerprint of the command as it was proposed.
     @Test
-    void whatAnOlderStateRemembersIsFound() throws Exception {
+    void theRecordsOfAnOlderStateAreFound() throws Exception {
         Command command = proposed(TEXT.deflated(6));
         Reply reply = new Reply.ToTransact(new TxnResult(true, 1, List.of()));
         IdempotencyRecords answers = new IdempotencyRecords();
@@ -119,7 +119,7 @@ class IdempotencyRecordsTest {
 
     /// Otherwise a caller with only read permission could evict the records of others.
     @Test
-    void whatOnlyReadsIsNotRemembered() {
+    void aReadOnlyTransactionIsNotRecorded() {
         Driver driver = new Driver();
         Command read = new Command.Transact(Txn.of(Get.of("key")).once("name"));
         driver.ride(read);
@@ -129,7 +129,7 @@ class IdempotencyRecordsTest {
     }
 
     @Test
-    void ofALargeAnswerStaysThatItWasGiven() {
+    void aLargeAnswerIsRecordedWithoutItsResults() {
         byte[] large = new byte[1 << 20];
         new Random(1).nextBytes(large);
         Driver driver = new Driver();
@@ -164,7 +164,7 @@ class IdempotencyRecordsTest {
     }
 
     @Test
-    void whatWasRefusedMayBeAskedAgain() {
+    void aRefusedTransactionMayBeRetried() {
         Driver driver = new Driver();
         Command leased = once(Put.of("key", Value.of(1)).lease(7));
         assertInstanceOf(Reply.Refused.class, driver.ride(leased));

@@ -99,7 +99,7 @@ class NewHistoryTest {
     }
 
     @Test
-    void continuingAboveAnotherStoreKeepsTheContentAndTellsWatchers() {
+    void continuingAboveAnotherStoreKeepsTheContentAndNotifiesWatchers() {
         try (Concord member = emptyStoreAt(NOON)) {
             Store store = member.store();
             long lease = live(store);

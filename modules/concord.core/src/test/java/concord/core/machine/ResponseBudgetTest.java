@@ -56,7 +56,7 @@ class ResponseBudgetTest {
     }
 
     @Test
-    void whatWasWrittenBeforeIsTakenBack() {
+    void earlierWritesOfTheTransactionAreRolledBack() {
         driver.ride(new Command.Write(Put.of("large", LARGE)));
         List<Operation> operations = new ArrayList<>();
         operations.add(Put.of("key", LARGE));

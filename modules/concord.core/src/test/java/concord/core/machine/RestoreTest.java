@@ -117,7 +117,7 @@ class RestoreTest {
     }
 
     @Test
-    void whatAWholeStoreHoldsComesBack() {
+    void aWholeStoreIsRestored() {
         Seeds.each(
                 40,
                 random -> {
@@ -216,7 +216,7 @@ class RestoreTest {
     }
 
     @Test
-    void otherVersionsAreToldByTheirNumber() throws IOException {
+    void otherVersionsAreReportedByNumber() throws IOException {
         byte[] file = backup(source);
         file[16] = 9;
         ConcordException.Damaged damaged =
@@ -266,7 +266,7 @@ class RestoreTest {
     }
 
     @Test
-    void historyStartsAnewAndWhoLooksAtAnOldStateGoesOn() throws IOException {
+    void historyRestartsAndReadersOfTheOldStateContinue() throws IOException {
         target.ride(List.of(put("old"), put("older")));
         View old = target.machine.view(OptionalLong.empty());
         source.ride(put("new"));

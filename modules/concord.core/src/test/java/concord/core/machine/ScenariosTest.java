@@ -49,7 +49,7 @@ class ScenariosTest {
     }
 
     @Test
-    void thereAreEnoughAndNoTwoOfATitle() throws IOException {
+    void thereAreEnoughScenariosAndTheirTitlesAreUnique() throws IOException {
         List<String> titles = new ArrayList<>();
         for (Path file : files()) {
             read(file).forEach(scenario -> titles.add(scenario.title));

@@ -47,7 +47,7 @@ class SessionsTest {
     }
 
     @Test
-    void whoHasBeenSilentLongestIsForgottenFirst() {
+    void theLongestIdleSessionIsForgottenFirst() {
         for (int i = 0; i < 1_000; i++) {
             assertTrue(admit("n" + i, 1, 1));
         }

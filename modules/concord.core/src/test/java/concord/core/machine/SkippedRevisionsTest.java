@@ -41,7 +41,7 @@ class SkippedRevisionsTest {
     /// Counting through them would take hours, during which no watch could start or end.
     @Test
     @Timeout(60)
-    void whoWatchesIsCutOffAtOnceHoweverManyRevisionsAreLeftOut() throws IOException {
+    void aWatcherIsCutOffAtOnceHoweverManyRevisionsAreSkipped() throws IOException {
         StoreMachine machine = new StoreMachine();
         try (WatchDispatcher hub = new WatchDispatcher(machine, new VitalThreads((_, _) -> {}))) {
             Watcher watcher = hub.watch(Watch.all());

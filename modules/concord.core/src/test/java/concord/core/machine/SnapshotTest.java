@@ -67,7 +67,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatFollowsASnapshotInItsStreamIsLeftThere() throws IOException {
+    void bytesAfterASnapshotAreLeftInTheStream() throws IOException {
         byte[] image = image();
         InputStream stream = new ByteArrayInputStream(Arrays.copyOf(image, image.length + 5));
         driver.machine.restore(stream);

@@ -62,14 +62,14 @@ class OperationsTest {
     }
 
     @Test
-    void nothingIsWrappedWhenNobodyLooks() {
+    void nothingIsWrappedWithoutObservers() {
         try (Concord concord = open(_ -> {})) {
             assertInstanceOf(LocalHandler.class, ((StoreFace) concord.store()).handler());
         }
     }
 
     @Test
-    void whatTookNoEffectHasItsCode() {
+    void anOperationWithoutEffectHasItsCode() {
         try (Concord concord = open(recorder)) {
             Store store = concord.store();
             store.put("k", Value.of(1));
@@ -91,7 +91,7 @@ class OperationsTest {
     }
 
     @Test
-    void aNameIsToldUpToALengthBecauseItIsSeenBeforeItIsRefused() {
+    void aNameIsTruncatedBecauseItIsObservedBeforeItIsRefused() {
         try (Concord concord = open(recorder)) {
             String longest = "x".repeat(255);
             for (String name : List.of(longest, longest + "x", "x".repeat(254) + "\ud83d\ude00")) {
@@ -106,7 +106,7 @@ class OperationsTest {
     }
 
     @Test
-    void aBatchTellsItsFirstKeyHowManyThereAreAndItsRevision() {
+    void aBatchReportsItsFirstKeySizeAndRevision() {
         try (Concord concord = open(recorder)) {
             concord.store().bulk(List.of(Put.of("a", Value.of(1)), Put.of("b", Value.of(2))));
             assertEquals(Optional.of(Key.of("a")), last().call().subject().key());
@@ -122,7 +122,7 @@ class OperationsTest {
     }
 
     @Test
-    void whatHasNoRevisionInItsAnswerTellsItToThoseWhoLook() {
+    void observersGetTheRevisionEvenIfTheAnswerOmitsIt() {
         try (Concord concord = open(recorder)) {
             Store store = concord.store();
             List<Runnable> writes =
@@ -150,7 +150,7 @@ class OperationsTest {
     }
 
     @Test
-    void whatIsMadeIsTold() {
+    void theIdOfANewLeaseOrTokenIsReported() {
         try (Concord concord = open(recorder)) {
             var lease = concord.store().leases().grant(Duration.ofMinutes(1));
             assertEquals(Optional.of(Long.toString(lease.id())), last().end().made());
@@ -213,7 +213,7 @@ class OperationsTest {
     }
 
     @Test
-    void readsThatNobodyWantsToSeeAreCountedAllTheSame() {
+    void unobservedReadsAreStillCounted() {
         Recorder picky =
                 new Recorder() {
                     @Override
@@ -240,7 +240,7 @@ class OperationsTest {
     }
 
     @Test
-    void aReadThatIsRefusedIsToldToThoseWhoSeeNoReads() {
+    void aRefusedReadReachesObserversThatSkipReads() {
         Recorder writes =
                 new Recorder() {
                     @Override
@@ -373,7 +373,7 @@ class OperationsTest {
     }
 
     @Test
-    void brokenTraceHeadersAreNone() {
+    void malformedTraceHeadersAreIgnored() {
         for (String broken :
                 List.of(
                         "",

@@ -34,7 +34,7 @@ class IndexedFieldsTest {
     }
 
     @Test
-    void whatIsIndexedAsAWholeAndWhatIsInItAreBothFound() {
+    void anIndexedValueAndItsNestedFieldsAreBothFound() {
         byte[] json = Json.minify("{\"a\":{\"b\":[1,{\"c\":\"é\"},null,1]},\"z\":{\"a\":7}}");
         List<Pointer> pointers =
                 List.of("", "/a", "/a/b", "/a/b/1/c", "/a/b/0", "/a/b/9", "/z/a", "/a", "/none/a")

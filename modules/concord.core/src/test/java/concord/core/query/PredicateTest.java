@@ -128,12 +128,12 @@ class PredicateTest {
                 "{\"and\":[],\"or\":[]}",
                 "{\"not\":[]}",
             })
-    void whatIsNoPredicateIsRefused(String json) {
+    void anInvalidPredicateIsRefused(String json) {
         assertThrows(ConcordException.InvalidRequest.class, () -> Predicate.parse(json));
     }
 
     @Test
-    void whatIsTooDeepOrTooLongIsRefused() {
+    void aPredicateThatIsTooDeepOrTooLongIsRefused() {
         String deep =
                 "{\"not\":".repeat(40) + "{\"field\":\"\",\"op\":\"exists\"}" + "}".repeat(40);
         assertThrows(ConcordException.InvalidRequest.class, () -> Predicate.parse(deep));

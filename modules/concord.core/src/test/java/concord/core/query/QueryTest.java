@@ -95,7 +95,7 @@ class QueryTest {
                 "{\"revision\":\"1\"}",
                 "{\"unknown\":1}",
             })
-    void whatIsNoQueryIsRefused(String json) {
+    void anInvalidQueryIsRefused(String json) {
         assertThrows(ConcordException.InvalidRequest.class, () -> Query.parse(json));
     }
 }

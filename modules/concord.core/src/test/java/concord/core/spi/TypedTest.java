@@ -30,7 +30,7 @@ class TypedTest {
                 "'n1'",
                 " \" n1 \" "
             })
-    void aTextIsWithoutWhatNobodySeesAndWithoutAPairOfQuotes(String typed) {
+    void invisibleCharactersAndSurroundingQuotesAreStripped(String typed) {
         assertEquals("n1", Typed.text(typed));
     }
 
@@ -43,7 +43,7 @@ class TypedTest {
     }
 
     @Test
-    void aMessageShowsWhatNobodySees() {
+    void aMessageShowsInvisibleCharacters() {
         assertEquals("40\\u00a001", Typed.shown("40\u00a001"));
         assertEquals("a b", Typed.shown("a b"));
     }
@@ -123,7 +123,7 @@ class TypedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "s", "5", "5x", "5s,", "1m-30s", "soon", "p5", "-5s"})
-    void whatIsNoTimeIsRefused(String typed) {
+    void anInvalidDurationIsRefused(String typed) {
         assertThrows(IllegalArgumentException.class, () -> Typed.time(typed));
     }
 

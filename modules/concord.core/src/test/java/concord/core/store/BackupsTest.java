@@ -150,7 +150,7 @@ class BackupsTest {
     }
 
     @Test
-    void nobodyButItsOwnerReadsABackup(@TempDir Path mine) throws IOException {
+    void onlyItsOwnerCanReadABackup(@TempDir Path mine) throws IOException {
         assertEquals("rw-------", mode(directory.resolve(backups.create().name())));
         assertEquals("rw-------", mode(mine.resolve(backups.create(mine).name())));
         now = now.plusSeconds(1);
@@ -176,7 +176,7 @@ class BackupsTest {
     }
 
     @Test
-    void whatIsDamagedIsRefusedAndNothingChanges() throws IOException {
+    void aDamagedBackupIsRefusedAndChangesNothing() throws IOException {
         concord.store().put("a", Value.of(1));
         Backup made = backups.create();
         Path file = directory.resolve(made.name());
@@ -258,7 +258,7 @@ class BackupsTest {
     }
 
     @Test
-    void ofTemporaryFilesOnlyOwnAndOldOnesAreDeleted() throws IOException {
+    void onlyOwnAndOldTemporaryFilesAreDeleted() throws IOException {
         String kept = "concord_backup_20200101T000000Z.backup.tmp";
         String sent = "6ba7b810-9dad-11d1-80b4-00c04fd430c8.tmp";
         String young = "6ba7b811-9dad-11d1-80b4-00c04fd430c8.tmp";
@@ -335,7 +335,7 @@ class BackupsTest {
     }
 
     @Test
-    void theScheduleTellsOfWhateverFails() throws Exception {
+    void theScheduleReportsEveryFailure() throws Exception {
         broken = true;
         Settings settings =
                 Settings.builder()

@@ -134,7 +134,7 @@ class LocalStoreTest {
     }
 
     @Test
-    void thatThereIsNoLeaderIsToldApartFromSlowness() {
+    void aMissingLeaderIsDistinguishedFromSlowness() {
         engine.takesBack = true;
         engine.barrier = new CompletableFuture<>();
         engine.problem = Optional.of("there is no leader now");
@@ -199,7 +199,7 @@ class LocalStoreTest {
     }
 
     @Test
-    void whatTheEngineRefusesIsThrownByTheCallItself() {
+    void aRefusalByTheEngineIsThrownByTheCallItself() {
         ConcordException full = new ConcordException.Overloaded("full");
         engine.refusal = full;
         for (Executable call :
@@ -256,7 +256,7 @@ class LocalStoreTest {
     }
 
     @Test
-    void aFailureThatIsNoneOfOursIsABug() {
+    void anUnexpectedExceptionIsABug() {
         IOException cause = new IOException("unexpected");
         engine.barrier = CompletableFuture.failedFuture(cause);
         var met = assertThrows(ConcordException.Internal.class, () -> store.get("key"));

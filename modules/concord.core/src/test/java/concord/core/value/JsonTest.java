@@ -87,7 +87,7 @@ class JsonTest {
 
     /// Logged values must be readable regardless of the limits under which they were accepted.
     @Test
-    void whatIsStoredIsReadWithoutLimits() {
+    void aStoredValueIsReadWithoutLimits() {
         String stored = "{\"" + "é".repeat(30_000) + "\":" + "7".repeat(2_000) + "}";
         assertArrayEquals(
                 Canonical.of(stored.getBytes(UTF_8)),
@@ -168,7 +168,7 @@ class JsonTest {
                 "'a'", "{a:1}", "[1,]", "{\"a\":1,}", "01", ".5", "5.", "+1", "1e", "0x1", "NaN",
                 "-Infinity", "// note\n1", "/* note */1", "\u00a01", "\"\t\"", "\"\\x\"", "]", ":"
             })
-    void whatIsNotJsonIsRefused(String text) {
+    void invalidJsonIsRefused(String text) {
         refused(text);
     }
 
@@ -189,7 +189,7 @@ class JsonTest {
     }
 
     @Test
-    void whatIsWrittenFromAnObjectIsNeverDeeperThanWhatCanBeRead() {
+    void anObjectIsNeverWrittenDeeperThanItCanBeRead() {
         Object deepest = nested(DEEPEST);
         assertTrue(Json.tree(Json.write(deepest)).isArray());
         assertThrows(ConcordException.InvalidRequest.class, () -> Json.write(nested(DEEPEST + 1)));
@@ -246,7 +246,7 @@ class JsonTest {
     }
 
     @Test
-    void whateverBytesComeTheyAreRefusedOrReadable() {
+    void anyBytesAreRefusedOrReadable() {
         byte[] document =
                 "{\"a\\u00e9\":[1.50,-2e3,true,null,\"\uD83E\uDD98 \\n\"],\"b\":{\"c\":\"\"}}"
                         .getBytes(UTF_8);
@@ -281,7 +281,7 @@ class JsonTest {
     }
 
     @Test
-    void aLimitIsToldWithoutTheParsersAdvice() {
+    void aLimitIsReportedWithoutTheParsersAdvice() {
         for (String text : List.of("[".repeat(501), "1".repeat(1_001), "NaN")) {
             var refused =
                     assertThrows(

@@ -56,7 +56,7 @@ class LogClockTest {
     }
 
     @Test
-    void whatAnotherMemberTellsIsGoneOnFromByWhoDoesNotKnow() {
+    void aClockWithoutTheLogTimeAdoptsThatOfAnotherMember() {
         assertFalse(clock.isKnown());
         long others = START.toEpochMilli() - HOURS.toMillis();
         clock.told(others);
@@ -66,7 +66,7 @@ class LogClockTest {
     }
 
     @Test
-    void whatAnotherMemberTellsIsNothingToWhoKnows() {
+    void aClockWithTheLogTimeIgnoresThatOfAnotherMember() {
         clock.lead();
         clock.told(START.toEpochMilli() + HOURS.toMillis());
         assertEquals(START.toEpochMilli(), clock.stamp());

@@ -51,7 +51,7 @@ class StateCheckTest {
     }
 
     @Test
-    void whatIsLeftOutIsNotCapturedAndWhoAsksIsToldSo() {
+    void aSkippedStateIsNotCapturedAndARequestForItFails() {
         CompletableFuture<String> asked = check.of(10);
         check.skip(10);
         assertEquals(List.of(), captured);
@@ -61,7 +61,7 @@ class StateCheckTest {
     }
 
     @Test
-    void whatWaitsIsClosedWithTheMember() {
+    void aQueuedStateIsClosedWithTheMember() {
         check.at(10);
         Durable.await(() -> captured.getFirst().isWritten());
         check.at(20);

@@ -45,7 +45,7 @@ class GroupCommitterTest {
     }
 
     @Test
-    void whatComesWhileABatchIsInFlightGoesOutTogetherAfterIt() {
+    void proposalsMadeWhileABatchIsInFlightFormTheNextBatch() {
         propose("a");
         propose("b");
         propose("c");
@@ -133,7 +133,7 @@ class GroupCommitterTest {
     }
 
     @Test
-    void whatIsOverItsTimeFailsEvenIfTheLineNeverMoves() {
+    void anExpiredProposalFailsEvenIfTheQueueNeverMoves() {
         Words inFlight = propose("a");
         Words waiting = propose("b");
         committer.expire(System.nanoTime() + Duration.ofSeconds(1).toNanos(), "there is no leader");
@@ -159,7 +159,7 @@ class GroupCommitterTest {
     }
 
     @Test
-    void itTellsWhetherBatchesComeBack() {
+    void itReportsWhetherBatchesComeBack() {
         assertFalse(committer.isWaiting());
         propose("a");
         propose("b");
@@ -173,7 +173,7 @@ class GroupCommitterTest {
     }
 
     @Test
-    void aThreadThatIsInterruptedWaitsNoLongerForWhatIsUnderWay() {
+    void anInterruptedThreadStopsWaitingForWritesInProgress() {
         propose("a");
         Thread.currentThread().interrupt();
         committer.budget().drain(TimeUnit.SECONDS.toNanos(20));
@@ -191,7 +191,7 @@ class GroupCommitterTest {
     }
 
     @Test
-    void whatMakesRoomIsAcceptedWhileOnlyGrowthIsRefused() {
+    void writesThatFreeMemoryAreAcceptedWhileGrowthIsRefused() {
         pause(Admission.Guard.HEAP, Admission.Refused.GROWTH);
         var refused = assertThrows(ConcordException.Overloaded.class, () -> propose("put"));
         assertEquals("HEAP is short", refused.getMessage());

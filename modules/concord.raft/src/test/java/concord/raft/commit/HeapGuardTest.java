@@ -67,7 +67,7 @@ class HeapGuardTest {
     }
 
     @Test
-    void whatOtherCollectionsLeaveMayBeGarbage() {
+    void highUsageAfterAMinorCollectionRefusesNothing() {
         collected(95, false);
         committer.propose(new Change(true), 0);
         assertEquals(1, line.size());

@@ -44,7 +44,7 @@ class ResendTest {
     }
 
     @Test
-    void whatIsInFlightGoesOutAgainInTheSameOrderAndBeforeAnythingElse() {
+    void batchesInFlightAreResentFirstAndInOrder() {
         propose("a");
         propose(FULL);
         List<Batch> first = List.copyOf(line);
@@ -72,7 +72,7 @@ class ResendTest {
     }
 
     @Test
-    void whatWasAppliedDoesNotGoOutAgain() {
+    void anAppliedBatchIsNotResent() {
         Words a = propose("a");
         propose(FULL);
         committer.applied(line.getFirst());
@@ -105,7 +105,7 @@ class ResendTest {
     }
 
     @Test
-    void whatASnapshotHasOvertakenTookEffectAndItsAnswerIsLost() {
+    void aBatchOvertakenByASnapshotTookEffectAndItsAnswerIsLost() {
         Words a = propose("a");
         Words b = propose(FULL);
         committer.overtaken(new Origin(NODE, SESSION, 1));
@@ -114,7 +114,7 @@ class ResendTest {
     }
 
     @Test
-    void aNewSessionNumbersWhatIsInFlightAnew() {
+    void aNewSessionRenumbersTheBatchesInFlight() {
         propose("a");
         committer.applied(line.getFirst());
         propose("b");
@@ -164,7 +164,7 @@ class ResendTest {
     }
 
     @Test
-    void whatHasNotGoneOutCanBeTakenBack() {
+    void anUnsentProposalCanBeWithdrawn() {
         Words a = propose("a");
         Words b = propose("b");
         Words c = propose("c");
@@ -194,7 +194,7 @@ class ResendTest {
 
     /// Thousands may wait, and no caller can propose meanwhile.
     @Test
-    void whatIsOverLeavesInOnePassAndTheRestIsEncodedOnceMore() {
+    void expiredProposalsAreRemovedInOnePassAndTheRestIsEncodedOnceMore() {
         committer.disconnect();
         List<Words> late = new ArrayList<>();
         List<Words> patient = new ArrayList<>();
@@ -216,7 +216,7 @@ class ResendTest {
     }
 
     @Test
-    void whatIsOverLeavesItsRoom() {
+    void anExpiredProposalFreesItsRoom() {
         GroupCommitter small = new GroupCommitter(Runnable::run, NODE, SESSION, 100, _ -> {});
         Words late = new Words("x".repeat(60));
         small.propose(late, 0);

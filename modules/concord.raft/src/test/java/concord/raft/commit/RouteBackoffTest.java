@@ -69,7 +69,7 @@ class RouteBackoffTest {
     }
 
     @Test
-    void whatComesBackMakesItShortAgain() {
+    void progressResetsTheBackoff() {
         backoff.connected(0);
         assertTrue(isStalled(4, 0));
         backoff.timedOut();

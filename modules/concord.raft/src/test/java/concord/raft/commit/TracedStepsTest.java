@@ -42,7 +42,7 @@ class TracedStepsTest {
     }
 
     @Test
-    void aWriteThatIsSampledTellsItsStepsInTheirOrder() {
+    void aSampledWriteReportsItsStepsInOrder() {
         put("01");
 
         Await.until("all steps", () -> steps.size() >= 3);
@@ -62,7 +62,7 @@ class TracedStepsTest {
     }
 
     @Test
-    void aWriteThatIsNotSampledTellsNothing() {
+    void anUnsampledWriteReportsNothing() {
         put("00");
 
         assertEquals(List.of(), steps);

@@ -42,7 +42,7 @@ class DnsDiscoveryTest {
     }
 
     @Test
-    void failingIsToldWhenItBeginsAndWhenItEnds() {
+    void theStartAndEndOfAFailureAreLogged() {
         try (DnsDiscovery discovery = discovery("concord.example.com")) {
             for (int i = 0; i < 3; i++) {
                 assertEquals(Set.of(), discovery.endpoints());
@@ -62,7 +62,7 @@ class DnsDiscoveryTest {
     }
 
     @Test
-    void whatIsNoNameIsRefused() {
+    void anInvalidNameIsRefused() {
         String message =
                 String.valueOf(
                         assertThrows(

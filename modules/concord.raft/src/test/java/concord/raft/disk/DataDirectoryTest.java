@@ -20,7 +20,7 @@ class DataDirectoryTest {
     @TempDir Path directory;
 
     @Test
-    void aSecondMemberIsRefusedAndToldWhoHasIt() {
+    void aSecondMemberIsRefusedAndLearnsWhereTheOwnerRuns() {
         try (Concord first = new Durable(directory).open()) {
             var refused = refused(new Durable(directory));
             assertTrue(refused.contains("in use"), refused);

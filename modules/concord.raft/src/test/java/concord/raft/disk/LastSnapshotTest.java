@@ -27,7 +27,7 @@ class LastSnapshotTest {
 
     /// The log has all of it, so nothing has failed.
     @Test
-    void thatTakesTooLongIsGivenUpWithoutAWord() throws IOException {
+    void aSnapshotThatTakesTooLongIsAbandonedSilently() throws IOException {
         Queue<Event> events = new ConcurrentLinkedQueue<>();
         Machine machine =
                 (Machine)

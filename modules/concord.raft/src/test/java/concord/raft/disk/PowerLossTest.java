@@ -66,7 +66,7 @@ class PowerLossTest {
     }
 
     @Test
-    void whatWasNotSyncedIsCut() throws IOException {
+    void anUnsyncedTailIsCut() throws IOException {
         recordSyncedIndex(VALUES - 2);
         try (Concord concord = member.open()) {
             assertEquals(VALUES - 2, concord.status().keys());
@@ -76,7 +76,7 @@ class PowerLossTest {
     }
 
     @Test
-    void whatWasSyncedIsDamaged() throws IOException {
+    void aLostSyncedEntryIsDamage() throws IOException {
         recordSyncedIndex(2 * VALUES);
         assertThrows(ConcordException.OpenFailed.class, member::open);
     }

@@ -103,7 +103,7 @@ class SecondOwnerTest {
     /// Its parent never collects it, as in a container without an init process.
     @Test
     @Tag("system")
-    void aKilledOwnerThatStaysAZombieLocksNobodyOut() throws IOException {
+    void aKilledOwnerThatStaysAZombieDoesNotHoldTheLock() throws IOException {
         Process parent = start(directory, "sh", "-c", "\"$@\" & exec sleep 60", "sh");
         try {
             String pid = parent.inputReader().readLine().substring("open ".length());

@@ -25,7 +25,7 @@ class SegmentsTest {
     }
 
     @Test
-    void wholeFilesThatTheSnapshotHasCanGo() throws IOException {
+    void segmentsCoveredByTheSnapshotCanBeDeleted() throws IOException {
         Segments log = log("log_0-9", "log_10-19", "log_20-29", "log_inprogress_30");
         assertEquals(-1, log.purgeIndex(8, 0));
         assertEquals(9, log.purgeIndex(9, 0));
@@ -45,7 +45,7 @@ class SegmentsTest {
 
     /// Ratis would refuse a log with a gap.
     @Test
-    void whatACrashHasLeftBeforeASnapshotGoes() throws IOException {
+    void segmentsThatACrashLeftBeforeASnapshotAreDeleted() throws IOException {
         Segments log = log("log_0-9", "log_41-49", "log_inprogress_50");
         assertEquals(9, log.purgeIndex(40, 3 * BYTES));
         log.delete(9);

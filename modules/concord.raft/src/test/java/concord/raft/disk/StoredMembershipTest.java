@@ -62,7 +62,7 @@ class StoredMembershipTest {
     }
 
     @Test
-    void whatCannotBeReadIsRefusedAndLeftAsItIs() throws IOException {
+    void anUnreadableFileIsRefusedAndLeftUnchanged() throws IOException {
         Path file = group.resolve("current").resolve("raft-meta.conf");
         byte[] damaged = "no configuration".getBytes(StandardCharsets.US_ASCII);
         Files.write(file, damaged);

@@ -28,7 +28,7 @@ class CommonCapabilitiesTest {
     private final CommonCapabilities common = new CommonCapabilities("n1", OWN, reached::get);
 
     @Test
-    void aMemberThatIsAloneAsksNobody() {
+    void aStandaloneMemberSendsNoRequests() {
         common.members(List.of("n1"));
         assertEquals(OWN, common.now());
     }
@@ -50,7 +50,7 @@ class CommonCapabilitiesTest {
     }
 
     @Test
-    void whatAMemberSaysLastCountsWhileItIsOne() {
+    void aMembersLatestReportAppliesUntilItIsRemoved() {
         common.members(List.of("n1", "n2"));
         common.heard("n2", new Capabilities(5, 900, 5000));
         common.heard("n2", new Capabilities(6, 800, 5000));
@@ -69,7 +69,7 @@ class CommonCapabilitiesTest {
     }
 
     @Test
-    void theFormatDoesNotGoBackAndWhoDoesNotReadItIsNotAdded() {
+    void theFormatNeverDecreasesAndAMemberThatCannotReadItIsNotAdded() {
         common.members(List.of("n1", "n2"));
         common.heard("n2", new Capabilities(5, 900, 5000));
         common.heard("n2", Capabilities.UNREPORTED);
@@ -82,7 +82,7 @@ class CommonCapabilitiesTest {
     }
 
     @Test
-    void whatTheLogHasComeToEverybodyReads() {
+    void everyMemberIsAssumedToReadTheFormatOfTheLog() {
         reached.set(5);
         assertEquals(5, common.now().commandFormat());
         common.requireRead(5);
@@ -122,7 +122,7 @@ class CommonCapabilitiesTest {
     }
 
     @Test
-    void aMemberTellsWhatItsSettingsAllow(@TempDir Path directory) {
+    void aMemberReportsTheLimitsOfItsSettings(@TempDir Path directory) {
         try (TestCluster cluster =
                         TestCluster.of(1)
                                 .set(Settings.VALUE_MAX_BYTES.name(), "3MiB")

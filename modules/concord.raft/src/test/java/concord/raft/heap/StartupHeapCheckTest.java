@@ -37,7 +37,7 @@ class StartupHeapCheckTest {
     }
 
     @Test
-    void whatDoesNotFitIsToldWithWhatAllOfItNeeds() {
+    void dataThatDoesNotFitIsReportedWithTheHeapItNeeds() {
         live = 95 * MIB;
         var refused = assertThrows(ConcordException.OpenFailed.class, () -> room.require(0.25));
         String message = String.valueOf(refused.getMessage());

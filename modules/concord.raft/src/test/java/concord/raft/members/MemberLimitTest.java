@@ -31,7 +31,7 @@ class MemberLimitTest {
     }
 
     @Test
-    void whoComesInThePlaceOfAnotherIsOneMoreForAWhile() {
+    void aReplacementMayExceedTheLimitByOne() {
         assertDoesNotThrow(() -> Membership.requireRoom(ALL, "n3"));
         assertThrows(
                 ConcordException.InvalidRequest.class, () -> Membership.requireRoom(ALL, "n9"));

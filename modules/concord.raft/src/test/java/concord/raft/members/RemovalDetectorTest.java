@@ -31,7 +31,7 @@ class RemovalDetectorTest {
     }
 
     @Test
-    void nobodyWaitsForTheAnswer() {
+    void theCallerDoesNotWaitForTheAnswer() {
         for (int i = 0; i < 100; i++) {
             assertEquals(Optional.empty(), question.tick(Optional.of(end), false));
         }
@@ -49,14 +49,14 @@ class RemovalDetectorTest {
     }
 
     @Test
-    void whoHasLostItsLeaderMayHaveBeenRemoved() {
+    void aMemberThatHasLostItsLeaderMayHaveBeenRemoved() {
         assertEquals(Optional.empty(), question.tick(Optional.empty(), true));
         answers.add(true);
         assertEquals(removed, next(Optional.empty()));
     }
 
     @Test
-    void anAnswerIsNothingToWhoHasALeaderAgain() {
+    void anAnswerIsIgnoredOnceTheMemberHasALeaderAgain() {
         assertEquals(Optional.empty(), question.tick(Optional.empty(), true));
         isWithoutLeader = false;
         answers.add(true);

@@ -25,7 +25,7 @@ class RemovalTest {
     private final Removal removal = new Removal("n3");
 
     @Test
-    void theNewestConfigurationThatWasAppliedTellsIt() {
+    void theNewestAppliedConfigurationProvesARemoval() {
         removal.applied(configuration(10, "n1", "n2", "n3"));
         assertFalse(removal.isToldBy(configuration(10, "n1", "n2", "n3"), APPLIED));
         assertTrue(removal.isToldBy(configuration(20, "n1", "n2"), APPLIED));
@@ -33,7 +33,7 @@ class RemovalTest {
     }
 
     @Test
-    void aStepToAnotherConfigurationDoesNotTellItYet() {
+    void aTransitionalConfigurationDoesNotProveARemoval() {
         removal.applied(configuration(10, "n1", "n2", "n3"));
         assertFalse(
                 removal.isToldBy(
@@ -43,7 +43,7 @@ class RemovalTest {
 
     /// Members that are removed are sent nothing more, and may have to be told.
     @Test
-    void anotherMemberTellsItByANewerConfiguration() {
+    void aNewerConfigurationOfAnotherMemberProvesARemoval() {
         RaftConfiguration own = configuration(10, "n1", "n2", "n3");
         removal.applied(own);
         assertTrue(removal.isToldBy(introduction(20, "n1", "n2"), CLUSTER, own));

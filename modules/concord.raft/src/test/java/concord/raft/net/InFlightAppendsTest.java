@@ -52,7 +52,7 @@ final class InFlightAppendsTest {
     }
 
     @Test
-    void whatIsSentAgainIsUnderWayOnce() {
+    void aResentAppendIsInFlightOnce() {
         inFlight.add(1, 100, 0);
         inFlight.add(2, 2 << 20, 0);
         inFlight.update(0, 2);

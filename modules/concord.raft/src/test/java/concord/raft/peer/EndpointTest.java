@@ -88,7 +88,7 @@ class EndpointTest {
     }
 
     @Test
-    void knowsAddressesToWhichNobodyConnects() {
+    void recognizesWildcardAddresses() {
         assertTrue(new Endpoint("0.0.0.0", 7000).isWildcard());
         assertTrue(new Endpoint("0:0::0", 7000).isWildcard());
         assertEquals(false, new Endpoint("127.0.0.1", 7000).isWildcard());

@@ -15,7 +15,7 @@ class RequestTest {
     private static final byte[] CONTENT = {1, 2, 3};
 
     @Test
-    void whatBelongsToNoTraceHasNoByteForIt() {
+    void anUntracedRequestHasNoTraceBytes() {
         byte[] message = new Request("n1", "c", CONTENT).encoded();
 
         assertArrayEquals(new byte[] {2, 'n', '1', 1, 'c', 1, 2, 3}, message);
@@ -23,7 +23,7 @@ class RequestTest {
     }
 
     @Test
-    void tracesComeThroughBesideTheContent() {
+    void tracesArriveWithTheContent() {
         Request read = Request.read(new Request("n1", "c", List.of(TRACE), CONTENT).encoded());
 
         assertEquals("n1", read.from());
@@ -33,7 +33,7 @@ class RequestTest {
     }
 
     @Test
-    void ofVeryManyTracesTheFirstAreSent() {
+    void onlyTheFirstOfManyTracesAreSent() {
         List<TraceContext> many = Collections.nCopies(1000, TRACE);
 
         Request read = Request.read(new Request("n1", "c", many, CONTENT).encoded());
@@ -43,7 +43,7 @@ class RequestTest {
     }
 
     @Test
-    void whatVendorsAddStaysHere() {
+    void vendorTraceStateIsNotSent() {
         TraceContext vendors = new TraceContext(TRACE.traceparent(), "vendor=1");
 
         Request read = Request.read(new Request("n1", "c", List.of(vendors), CONTENT).encoded());

@@ -40,7 +40,7 @@ class AppliedIndexTest {
     }
 
     @Test
-    void whoWaitsNoLongerIsForgotten() {
+    void aCallerThatStopsWaitingIsForgotten() {
         CompletableFuture<Void> other = applied.await(5);
         CompletableFuture<Void> cancelled = applied.await(5);
         CompletableFuture<Void> overdue = applied.await(4);
@@ -57,7 +57,7 @@ class AppliedIndexTest {
     }
 
     @Test
-    void nobodyWaitsForAMemberThatHasStopped() {
+    void waitsEndWhenTheMemberStops() {
         var stopped = new ConcordException.Unavailable("stopped");
         CompletableFuture<Void> waits = applied.await(5);
         applied.fail(stopped);

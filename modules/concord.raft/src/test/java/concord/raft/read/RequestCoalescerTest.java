@@ -24,7 +24,7 @@ class RequestCoalescerTest {
                     paced::add);
 
     @Test
-    void nobodyJoinsARoundThatHasBegun() {
+    void noCallerJoinsARoundThatHasBegun() {
         CompletableFuture<Long> first = rounds.join();
         CompletableFuture<Long> second = rounds.join();
         assertEquals(1, asked.size());
@@ -37,7 +37,7 @@ class RequestCoalescerTest {
     }
 
     @Test
-    void allWhoWaitShareTheNextRound() {
+    void allWaitingCallersShareTheNextRound() {
         var _ = rounds.join();
         List<CompletableFuture<Long>> crowd = new ArrayList<>();
         for (int i = 0; i < 100; i++) {

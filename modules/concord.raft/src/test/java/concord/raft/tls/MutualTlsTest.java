@@ -113,7 +113,7 @@ class MutualTlsTest {
     }
 
     @Test
-    void anExpiredCertificateIsToldOfAndRefusedByOthers() throws IOException {
+    void anExpiredCertificateIsReportedAndRefusedByOthers() throws IOException {
         Instant until = Instant.parse("2025-03-01T00:00:00Z");
         MutualTls expired = open("n3", OURS, OURS.sign("n3", "EC", until));
         assertEquals(
@@ -207,7 +207,7 @@ class MutualTlsTest {
     }
 
     @Test
-    void aHandshakeUnderWayKeepsTheKeyOfItsCertificate() throws IOException {
+    void aHandshakeInProgressKeepsTheKeyOfItsCertificate() throws IOException {
         MutualTls serving = open("n1", OURS, one);
         String alias =
                 String.valueOf(serving.keyManager().chooseEngineServerAlias("EC", null, null));

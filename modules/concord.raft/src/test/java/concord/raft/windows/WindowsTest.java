@@ -31,7 +31,7 @@ class WindowsTest {
     }
 
     @Test
-    void aSecondProcessIsToldWhichHasTheDirectory() throws Exception {
+    void aSecondProcessLearnsWhichOneHasTheDirectory() throws Exception {
         try (Concord _ = new Durable(directory).open()) {
             String printed = run("second");
             String own = "(process " + ProcessHandle.current().pid() + ")";

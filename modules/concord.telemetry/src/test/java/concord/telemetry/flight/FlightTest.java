@@ -28,7 +28,7 @@ class FlightTest {
     }
 
     @Test
-    void whatTakesTimeIsRecorded() throws Exception {
+    void timedEventsAreRecorded() throws Exception {
         FlightObserver observer = new FlightObserver();
         Path file = directory.resolve("flight.jfr");
         try (Recording recording = new Recording()) {

@@ -92,7 +92,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void thereIsNothingElse() throws Exception {
+    void otherPathsAndMethodsAreRefused() throws Exception {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             URI address = URI.create(page.address());
             assertEquals(

@@ -142,7 +142,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatFailsIsCountedByItsCode() throws Exception {
+    void failuresAreCountedByCode() throws Exception {
         concord.store().touch("absent", Duration.ofSeconds(1));
         assertThrows(ConcordException.class, () -> concord.store().get(Key.of("k"), 99));
         assertEquals(
@@ -158,7 +158,7 @@ class MetricsTest {
     }
 
     @Test
-    void whoMayNotIsCounted() throws Exception {
+    void refusedCallersAreCounted() throws Exception {
         Arrival arrival = Arrival.from(Arrival.Entrance.HTTP, CLIENT, TraceContext.NONE);
         assertThrows(
                 ConcordException.Unauthorized.class,
@@ -173,7 +173,7 @@ class MetricsTest {
     }
 
     @Test
-    void aTokenThatCallsTooOftenIsNoStrangerWhoIsSlowed() throws Exception {
+    void aRateLimitedTokenIsNotCountedAsAFailedLogin() throws Exception {
         Arrival arrival = Arrival.from(Arrival.Entrance.HTTP, CLIENT, TraceContext.NONE);
         String secret = concord.access().tokens().create("v", List.of("viewer")).secret();
         for (int i = 0; i < CALLS_A_SECOND; i++) {
@@ -206,7 +206,7 @@ class MetricsTest {
     }
 
     @Test
-    void theStoreIsLookedAtWhenSomebodyScrapes() throws Exception {
+    void theStoreIsReadOnEachScrape() throws Exception {
         concord.store().put("a", Value.of(1));
         concord.store().put(Put.of("b", Value.of(2)).ttl(Duration.ofMillis(1)));
         try (var watcher = concord.store().watch(Watch.prefix("b").from(3))) {

@@ -115,7 +115,7 @@ class TracingTest {
     }
 
     @Test
-    void whatAClientAsksIsPartOfHisTrace() {
+    void aClientsRequestIsPartOfItsTrace() {
         RequestObserver.Observation seen = requests().begin(put(CLIENT));
         seen.ended("200");
 

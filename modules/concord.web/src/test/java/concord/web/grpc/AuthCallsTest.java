@@ -127,7 +127,7 @@ class AuthCallsTest {
     }
 
     @Test
-    void whatIsNotPossibleIsSaid() {
+    void invalidRequestsAreRefusedWithTheReason() {
         invalid("permissions of a grant", () -> put(role("x", "a/")));
         invalid(
                 "permissions of a grant",

@@ -136,7 +136,7 @@ class CallErrorsTest {
     }
 
     @Test
-    void whatIsNotThereIsUnimplemented() {
+    void anUnknownMethodIsUnimplemented() {
         try (CallServer server = new CallServer(List.of())) {
             var kv = KvGrpc.newBlockingStub(server.client());
             var e =

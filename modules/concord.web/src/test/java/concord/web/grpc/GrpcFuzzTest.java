@@ -87,7 +87,7 @@ class GrpcFuzzTest {
     }
 
     @BeforeEach
-    void tellTheSeed() {
+    void printTheSeed() {
         IO.println("Random calls begin with -Dseed=" + seed);
         quiet.setLevel(Level.SEVERE);
     }

@@ -136,7 +136,7 @@ class HealthAndReflectionTest {
     }
 
     @Test
-    void reflectionTellsAllThatCanBeCalled() throws Exception {
+    void reflectionListsAllMethods() throws Exception {
         Received<ServerReflectionRequest, ServerReflectionResponse> received = Received.all();
         var requests = ServerReflectionGrpc.newStub(server.client()).serverReflectionInfo(received);
         requests.onNext(ServerReflectionRequest.newBuilder().setListServices("").build());

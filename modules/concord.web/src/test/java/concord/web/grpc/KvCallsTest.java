@@ -341,7 +341,7 @@ class KvCallsTest {
     }
 
     @Test
-    void whatIsCompactedIsOutOfRangeWithTheOldestRevision() {
+    void aCompactedRevisionIsOutOfRangeAndNamesTheOldest() {
         kv.put(put("k", "1"));
         kv.put(put("k", "2"));
         kv.put(put("k", "3"));
@@ -358,7 +358,7 @@ class KvCallsTest {
     }
 
     @Test
-    void whatBreaksTheRulesIsAnInvalidArgument() {
+    void anInvalidRequestIsAnInvalidArgument() {
         refused(Status.Code.INVALID_ARGUMENT, "INVALID_KEY", "", () -> kv.get(get("")));
         refused(
                 Status.Code.INVALID_ARGUMENT,

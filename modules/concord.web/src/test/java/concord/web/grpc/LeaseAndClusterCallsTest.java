@@ -61,7 +61,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void aLeaseIsGrantedToldOfAndRevokedWithItsKeys() {
+    void aLeaseIsGrantedReadAndRevokedWithItsKeys() {
         long id = grant();
         var kv = KvGrpc.newBlockingStub(server.client());
         kv.put(put("k", "1").toBuilder().setLease(id).build());
@@ -118,7 +118,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
-    void aMemberTellsOfItselfAndOfItsCluster() {
+    void aMemberReportsItsStatusAndItsCluster() {
         var status = cluster.status(StatusRequest.getDefaultInstance());
         assertEquals(Role.ROLE_LEADER, status.getRole());
         assertEquals(status.getNode(), status.getLeader());

@@ -111,7 +111,7 @@ class RequestIdCallsTest {
     }
 
     @Test
-    void whatIsToldToTheLogWithinACallHasIt() {
+    void aRecordLoggedWithinACallHasItsId() {
         List<String> told = new CopyOnWriteArrayList<>();
         Handler handler =
                 new Handler() {

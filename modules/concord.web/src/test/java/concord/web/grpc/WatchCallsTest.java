@@ -129,7 +129,7 @@ class WatchCallsTest {
 
     /// Progress messages have the same form as the first message.
     @Test
-    void aWatchThatHearsOfNothingTellsHowFarItIs() throws Exception {
+    void anIdleWatchReportsItsProgress() throws Exception {
         MethodTable eager = GrpcServices.methods(server.concord(), Duration.ofMillis(20));
         try (CallServer served = new CallServer(Settings.defaults(), _ -> eager)) {
             var channel = CallServer.builder(served.endpoint().address()).usePlaintext().build();
@@ -188,7 +188,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void aWatchOfWhatIsForgottenIsToldFromWhereItCanHearAgain() {
+    void aWatchOfACompactedRevisionLearnsWhereToResume() {
         kv.put(put("k", "1"));
         kv.put(put("k", "2"));
         kv.put(put("k", "3"));
@@ -226,7 +226,7 @@ class WatchCallsTest {
     }
 
     @Test
-    void whoCancelsOrGoesLeavesNothingBehind() throws Exception {
+    void aClientThatCancelsOrDisconnectsLeavesNothingBehind() throws Exception {
         var cancelled = watch(prefix("a"));
         var gone = server.channel();
         Received<WatchRequest, WatchResponse> left = Received.all();
@@ -275,7 +275,7 @@ class WatchCallsTest {
 
     /// It stands still while others go on over the same connection.
     @Test
-    void aSlowReaderHoldsUpNobody() throws Exception {
+    void aSlowReaderDoesNotBlockOthers() throws Exception {
         Received<WatchRequest, WatchResponse> slow = Received.asked();
         WatchGrpc.newStub(server.client()).watch(prefix("k").build(), slow);
         for (int i = 0; i < 20; i++) {

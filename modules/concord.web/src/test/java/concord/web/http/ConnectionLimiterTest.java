@@ -33,7 +33,7 @@ class ConnectionLimiterTest {
     }
 
     @Test
-    void thereIsRoomForAFewHoweverFullItIs() {
+    void aFewConnectionsFitHoweverFullTheHeapIs() {
         store.set(HEAP);
         assertTrue(hasRoomFor(64));
         assertTrue(limiter.enter().isBeyond());

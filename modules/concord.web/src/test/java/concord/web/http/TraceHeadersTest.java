@@ -22,7 +22,7 @@ class TraceHeadersTest {
     }
 
     @Test
-    void thereNeedBeNone() {
+    void traceHeadersAreOptional() {
         assertEquals(TraceContext.NONE, TraceHeaders.of(WritableHeaders.create()));
     }
 }

@@ -30,7 +30,7 @@ class ClusterIT {
     @TempDir Path directory;
 
     @Test
-    void whatAKilledLeaderHasAcknowledgedIsThereOnAllMembers() {
+    void writesAcknowledgedByAKilledLeaderAreOnAllMembers() {
         try (ProcessCluster cluster = ProcessCluster.start(Image.CONCORD, 3, directory)) {
             String first = cluster.awaitLeader();
             put(cluster, first, "before", "1");

@@ -131,7 +131,7 @@ class CommandsIT {
     }
 
     @Test
-    void aDoctorFailsWithWhatIsWrongAndWhereNobodyAnswers() {
+    void doctorFailsAndNamesAnUnreachableServer() {
         ServerProcess.End end =
                 concord("http://127.0.0.1:1", List.of("doctor", "--http-port", "0"));
 
@@ -174,7 +174,7 @@ class CommandsIT {
     }
 
     @Test
-    void whatWasExportedIsImportedAgain() throws IOException {
+    void anExportCanBeImported() throws IOException {
         concord(List.of("put", "moved/text", "a \"text\""));
         concord(List.of("put", "moved/bytes", "--raw", "bytes"));
         concord(List.of("put", "moved/soon", "1.0", "--ttl", "1h"));

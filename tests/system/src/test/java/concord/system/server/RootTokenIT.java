@@ -77,7 +77,7 @@ class RootTokenIT {
     }
 
     @Test
-    void thatIsEasyToGuessStopsTheStart() {
+    void aTokenThatIsEasyToGuessStopsTheStart() {
         try (ServerProcess server = start(Map.of("CONCORD_ROOT_TOKEN", "admin"))) {
             ServerProcess.End end = server.end();
             assertEquals(1, end.code());

@@ -79,7 +79,7 @@ class SmallHeapIT {
     }
 
     @Test
-    void twoClientsWriteTheLargestValuesBesideIdleWatches() throws IOException {
+    void twoClientsWriteTheLargestValuesWhileWatchesAreIdle() throws IOException {
         byte[] raw = new byte[VALUE_MAX_BYTES];
         new Random(1).nextBytes(raw);
         String json = '"' + HexFormat.of().formatHex(raw, 0, VALUE_MAX_BYTES / 2 - 1) + '"';
@@ -118,7 +118,7 @@ class SmallHeapIT {
     }
 
     @Test
-    void dataThatDoNotFitEndTheStartAndTellWhatTheyNeed() {
+    void dataThatDoesNotFitStopsTheStartAndNamesTheHeapItNeeds() {
         try (ServerProcess server = start("256m");
                 HttpApi api = new HttpApi(server.address())) {
             fill(api);

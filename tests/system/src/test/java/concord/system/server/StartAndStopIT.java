@@ -22,7 +22,7 @@ class StartAndStopIT {
     @TempDir Path directory;
 
     @Test
-    void whatWasPutIsThereAfterAStopAndAStart() {
+    void dataSurvivesARestart() {
         try (ServerProcess server = Image.start(directory);
                 HttpApi api = new HttpApi(server.address())) {
             assertEquals(200, api.put("kept/a", "{\"n\":1}").status());
@@ -92,7 +92,7 @@ class StartAndStopIT {
     }
 
     @Test
-    void theLogIsOnStderrAndTellsOfItsLife() {
+    void theLogIsOnStderrAndReportsStartAndStop() {
         try (ServerProcess server = Image.start(directory)) {
             server.banner();
             ServerProcess.End end = server.terminate().end();

@@ -85,7 +85,7 @@ class TerminalIT {
     }
 
     @Test
-    void whatMovesTheCursorIsShownAndNotObeyed() {
+    void controlCharactersAreShownAndNotObeyed() {
         screen.run(0, "concord put \"$(printf 'odd/\\033[2Jkey')\" 1");
 
         String table = screen.run(0, "concord list --prefix odd/");

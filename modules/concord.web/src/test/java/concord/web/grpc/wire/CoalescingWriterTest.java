@@ -72,7 +72,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void whatComesDuringAWriteIsOneWriteInTheOrderInWhichItCame() {
+    void dataQueuedDuringAWriteIsSentInOneWriteInOrder() {
         writes.writeNow(text("a"));
         awaitBegun(1);
         writes.writeNow(text("b"));
@@ -85,7 +85,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void whoWritesWaitsForRoom() throws Exception {
+    void aWriterWaitsForRoom() throws Exception {
         writes.writeNow(text("a"));
         awaitBegun(1);
         writes.writeNow(BufferData.create(new byte[CoalescingWriter.ROOM_BYTES]));
@@ -105,7 +105,7 @@ class CoalescingWriterTest {
     }
 
     @Test
-    void aWriteThatFailsIsToldToAllWhoWriteAfterwards() {
+    void aFailedWriteFailsAllLaterWrites() {
         socket.broken = true;
         socket.let.release();
         writes.writeNow(text("a"));

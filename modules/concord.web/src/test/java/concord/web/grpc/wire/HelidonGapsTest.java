@@ -121,7 +121,7 @@ class HelidonGapsTest {
     }
 
     @Test
-    void queuesRequestsThatNobodyAskedFor() throws Exception {
+    void queuesMessagesThatWereNotRequested() throws Exception {
         Received<StringValue, StringValue> requests = Received.all();
         var service =
                 TestService.both(responses -> {
@@ -142,7 +142,7 @@ class HelidonGapsTest {
     }
 
     @Test
-    void doesNotTellACallThatItsConnectionIsLost() throws Exception {
+    void doesNotNotifyACallOfALostConnection() throws Exception {
         var call = new CompletableFuture<ServerCallStreamObserver<StringValue>>();
         var service =
                 TestService.many((_, responses) ->

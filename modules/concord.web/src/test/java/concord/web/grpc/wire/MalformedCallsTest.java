@@ -82,7 +82,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void whatIsRefusedEarlyMayStillBeSent() throws IOException {
+    void dataSentAfterAnEarlyRefusalIsIgnored() throws IOException {
         client.call(stream, "/concord.v1.Kv/Nothing");
         client.trailers(stream);
         FrameClient.Frame reset = client.next(RST_STREAM);

@@ -95,7 +95,7 @@ class RequestRoomCallsTest {
     }
 
     @Test
-    void whatAClientLeavesBehindIsGivenBack() throws Exception {
+    void theRoomOfADisconnectedClientIsReleased() throws Exception {
         byte[] begin = FrameClient.framed(new byte[LARGEST]);
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             client.call(1, PUT);
@@ -113,7 +113,7 @@ class RequestRoomCallsTest {
     }
 
     @Test
-    void whoAnnouncesMuchAndSendsLittleTakesLittle() throws Exception {
+    void aClientThatAnnouncesMuchAndSendsLittleTakesLittle() throws Exception {
         byte[] begin = Arrays.copyOf(FrameClient.framed(new byte[LARGEST]), 5);
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             for (int stream = 1; stream < 2_000; stream += 2) {

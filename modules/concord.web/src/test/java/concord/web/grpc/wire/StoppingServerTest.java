@@ -128,7 +128,7 @@ class StoppingServerTest {
     }
 
     @Test
-    void tellsClientsThatAskForNothing() throws Exception {
+    void notifiesIdleClients() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.next(FrameClient.SETTINGS);
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(endpoint::close);
