@@ -26,8 +26,8 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// Copies the modules of an image for jlink, without what the image never loads: unused code of the
-/// large libraries, native libraries of other platforms, and notes of their builds.
+/// Copies the modules of an image for jlink, without the parts that it never loads: unused code of
+/// the large libraries, native libraries of other platforms, and build metadata.
 ///
 /// ```
 /// java -m concord.image/concord.image.Trimming JARS ROOTS FOLDER

@@ -149,7 +149,8 @@ class TrimmingIT {
         return end.out();
     }
 
-    /// Prints whether the native libraries load, or else what becomes of the classes in a file.
+    /// Prints whether the native libraries load, or the result of loading the classes listed in a
+    /// file.
     static final class Probe {
 
         private static final String NETTY = "org.apache.ratis.thirdparty.io.netty.";

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The program in `docs/audit.md`, as it stands there: an auditor's, which knows only what the page
-/// says of the chain. Needs python3.
+/// Runs the auditor's program in `docs/audit.md`, which relies only on that page. Needs python3.
 @Tag("system")
 class AuditorTest {
 
@@ -62,7 +61,7 @@ class AuditorTest {
 
     /// Runs the program.
     ///
-    /// @return what it says, with its exit code
+    /// @return its output and exit code
     private String audit() throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder("python3", program.toString(), trail.toString())

@@ -18,7 +18,7 @@ final class Child {
 
     private Child() {}
 
-    /// Starts one that does a task of [#main].
+    /// Starts a child process that runs a task of [#main].
     static Process start(List<String> jvm, String... task) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -51,7 +51,7 @@ final class Child {
         }
     }
 
-    /// Writes until it is killed, and tells how far it is.
+    /// Writes until it is killed, and prints its progress.
     private static void load(Path directory) {
         try (Concord concord =
                 Trails.member(

@@ -144,7 +144,7 @@ class FilesTest {
         FileTrail trail = new FileTrail(directory);
         AuditVerdict verdict = trail.verify(List.of(early, last, late));
         assertTrue(verdict.holds(), verdict::toString);
-        // The last one that was deleted is what the oldest line says it follows.
+        // The oldest retained line refers to the last deleted one.
         assertEquals(List.of(early), verdict.unchecked());
         AuditAnchor other = new AuditAnchor(last.sequence(), early.hash());
         assertFalse(trail.verify(List.of(other)).holds());

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Java examples of the client's page are one program that does what stands there, on a server
-/// that takes the place of the one at port 4000. The program has the client as a module.
+/// Runs the Java examples of the client's page as one program, with the client as a module and a
+/// test server in place of port 4000.
 @Tag("long")
 class ClientDocumentTest {
 

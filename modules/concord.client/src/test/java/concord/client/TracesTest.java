@@ -40,7 +40,7 @@ class TracesTest {
             new Observer() {
                 @Override
                 public void on(Event event) {
-                    // not what this is about
+                    // irrelevant to this test
                 }
 
                 @Override

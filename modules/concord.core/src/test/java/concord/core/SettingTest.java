@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// One setting of each type: what it reads, what it refuses, and what it says then.
+/// One setting of each type: its valid values, its invalid ones and their messages.
 class SettingTest {
 
     private static final Setting<String> TEXT =

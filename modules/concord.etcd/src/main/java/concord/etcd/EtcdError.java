@@ -77,7 +77,7 @@ enum EtcdError {
 
     /// Translates a failure of the store. One without a counterpart keeps its own message.
     ///
-    /// etcd tells apart some failures that share an error code in Concord, so their messages
+    /// etcd distinguishes some failures that share an error code in Concord, so their messages
     /// decide.
     static RuntimeException translate(ConcordException e, boolean hasLeader) {
         String message = String.valueOf(e.getMessage());

@@ -61,7 +61,7 @@ final class Responses implements AutoCloseable {
         }
     }
 
-    /// Waits for the next response, which tells that the last one is written; empty at the end.
+    /// Waits for the next response, which shows that the last one is written; empty at the end.
     /// Throws the method's failure.
     Optional<Message> next() {
         lock.lock();

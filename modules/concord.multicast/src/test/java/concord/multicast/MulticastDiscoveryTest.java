@@ -172,7 +172,7 @@ class MulticastDiscoveryTest {
         return GROUP_ADDRESS + ":" + port;
     }
 
-    /// Every test has its own, so that none hears another.
+    /// Each test has its own port, so that tests do not receive each other's announcements.
     private static int freePort() {
         try (DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
             channel.bind(new InetSocketAddress(0));

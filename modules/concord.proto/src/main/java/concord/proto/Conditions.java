@@ -57,7 +57,7 @@ public final class Conditions {
                 .build();
     }
 
-    /// The condition that a field has; one that always holds where it is not there.
+    /// Converts a condition field; an absent one always holds.
     static Condition condition(boolean present, concord.proto.v1.Condition condition) {
         return present ? condition(condition) : Condition.ALWAYS;
     }

@@ -27,7 +27,7 @@ public final class Entries {
         return Key.of(bytes.toByteArray());
     }
 
-    /// The key that a field has, if it is there.
+    /// Converts an optional key field.
     public static Optional<Key> key(boolean present, ByteString bytes) {
         return present ? Optional.of(key(bytes)) : Optional.empty();
     }
@@ -81,7 +81,7 @@ public final class Entries {
                 entry.hasLease() ? OptionalLong.of(entry.getLease()) : OptionalLong.empty());
     }
 
-    /// The entry that a field has, if it is there.
+    /// Converts an optional entry field.
     public static Optional<Entry> entry(boolean present, concord.proto.v1.Entry entry) {
         return present ? Optional.of(entry(entry)) : Optional.empty();
     }

@@ -50,7 +50,7 @@ class ClusterIdentityTest {
         }
     }
 
-    /// It has acknowledged what it no longer has, so it must not vote.
+    /// It has lost entries that it acknowledged, so it must not vote.
     @Test
     void aMemberThatHasLostItsDataIsRefused() throws IOException {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {

@@ -188,8 +188,8 @@ class FailStopTest {
             for (Path segment : Durable.list(member.log())) {
                 Files.delete(segment);
             }
-            // More than a segment: the file of the next one is where the worker ends. A write in
-            // progress fails; one that comes after the end was noticed is refused at once.
+            // More than a segment, so the worker dies on the next segment's file. A write in
+            // progress fails; a later one is refused at once.
             RuntimeException failure =
                     assertThrows(
                             RuntimeException.class,

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member that is back after messages from and to it were lost, not only late, on connections
-/// that look whole.
+/// A member returns after its messages were lost, not just delayed, on connections that look
+/// healthy.
 class LostMessagesTest {
 
     @TempDir Path directory;

@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member that hears the leader and does not reach it.
+/// A member that receives from the leader but cannot send to it.
 class UnreachedLeaderTest {
 
     @TempDir Path directory;

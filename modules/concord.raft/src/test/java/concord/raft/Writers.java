@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Writers at every member of a cluster, each of which counts up a key of its own, one write after
-/// the other. The version of the key tells how many writes took effect: at least those that were
+/// the other. The version of the key shows how many writes took effect: at least those that were
 /// acknowledged, at most those that were made.
 final class Writers implements AutoCloseable {
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The Java examples of the documents do what stands there: those of a page are one program on a
-/// store in memory, and what each line prints is behind it.
+/// Runs the Java examples of each page as one program on a store in memory, and compares the output
+/// with their comments.
 @Tag("long")
 class DocumentsTest {
 

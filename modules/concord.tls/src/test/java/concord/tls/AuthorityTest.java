@@ -71,7 +71,7 @@ class AuthorityTest {
 
     @Test
     void aCertificateIsNoAuthority() throws Exception {
-        // valid is also what is signed in the far future, where years have another form
+        // Dates in the far future are valid too, although their years have another encoding.
         Instant far = Instant.parse("2060-01-01T00:00:00Z");
         Authority old = new Authority("old", from, far);
         KeyedCertificate client =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs what `docs/backup.md` shows of HTTP.
+/// Runs the HTTP examples of `docs/backup.md`.
 @Tag("system")
 class BackupDocumentTest {
 

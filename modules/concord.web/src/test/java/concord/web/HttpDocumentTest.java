@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs what `docs/http.md` shows.
+/// Runs the examples of `docs/http.md`.
 @Tag("system")
 class HttpDocumentTest {
 

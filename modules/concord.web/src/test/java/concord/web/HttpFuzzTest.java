@@ -16,8 +16,8 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Requests that are nearly right: whatever comes, the server answers with the envelope and no 500,
-/// or closes the connection; and it goes on serving others.
+/// Almost valid requests. The server answers each with the envelope and no 500, or closes the
+/// connection, and keeps serving others.
 @Tag("long")
 class HttpFuzzTest {
 

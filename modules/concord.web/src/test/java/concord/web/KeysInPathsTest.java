@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A key is the rest of the path after `/kv/` as it stands in the request line, percent-decoded
-/// exactly once and not otherwise touched.
+/// A key is the rest of the path after `/kv/` in the request line, percent-decoded exactly once and
+/// not otherwise touched.
 class KeysInPathsTest {
 
     private static TestServer server;

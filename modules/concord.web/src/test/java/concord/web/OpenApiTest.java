@@ -25,8 +25,7 @@ class OpenApiTest {
         }
     }
 
-    /// All that programs ask for, with the page of the metrics, which is there when a setting says
-    /// so.
+    /// All API routes, including the optional metrics page.
     private static List<Route> routes() {
         try (Concord concord =
                 Concord.inMemory(

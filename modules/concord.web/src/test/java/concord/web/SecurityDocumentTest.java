@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs what `docs/security.md` shows.
+/// Runs the examples of `docs/security.md`.
 @Tag("system")
 class SecurityDocumentTest {
 

@@ -34,7 +34,7 @@ class SeenRequestsTest {
             new Observer() {
                 @Override
                 public void on(Event event) {
-                    // not what this is about
+                    // irrelevant to this test
                 }
 
                 @Override

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// An authority, what it signs, and the contexts of clients that trust it.
+/// A CA, its certificates and the contexts of clients that trust it.
 final class TestCertificates {
 
     private static final Instant FROM = Instant.parse("2020-01-01T00:00:00Z");

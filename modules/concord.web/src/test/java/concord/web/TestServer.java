@@ -34,7 +34,7 @@ final class TestServer implements AutoCloseable {
         this(Concord.inMemory(settings), true, HttpClient.newHttpClient());
     }
 
-    /// A server whose clock stands still, so that what has a time to live has all of it left.
+    /// A server with a stopped clock, so that no TTL counts down.
     static TestServer withoutTime(Settings settings) {
         Instant now = Instant.now();
         Surroundings still =

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A server whose TLS cannot work does not start, and says which setting and file, what is wrong
-/// and what to do.
+/// A server with unusable TLS settings does not start. Its error names the setting, the file, the
+/// problem and the fix.
 class TlsErrorsTest {
 
     private static final TestCertificates OURS = new TestCertificates();
@@ -44,7 +44,7 @@ class TlsErrorsTest {
         }
     }
 
-    /// A name of a file stands for that file in the directory of the test.
+    /// File names are resolved in the test's directory.
     private Settings settings(Map<String, String> texts) {
         Map<String, String> whole = new HashMap<>(Map.of("http.port", "0"));
         texts.forEach((name, text) ->

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// Operations to bytes and back: a tag, flags for what is not usual, then what the flags announce.
+/// Encodes and decodes operations: a tag, flags for the optional fields, then those fields.
 final class Operations {
 
     private static final byte PUT = 1;
@@ -109,7 +109,7 @@ final class Operations {
         };
     }
 
-    /// The length of a put that has nothing unusual, or -1: the one length that has to be quick.
+    /// The length of a put without optional fields, or -1. This is the hot path.
     static int lengthOfPlain(Put put) {
         return put.lifetime() instanceof Lifetime.Unlimited
                         && put.condition() instanceof Condition.Always

@@ -6,7 +6,7 @@ import concord.core.Value;
 /// The last step replaces the whole state with it.
 public sealed interface RestoreCommand extends Command {
 
-    /// The most bytes of a file that one step brings.
+    /// The most bytes of a file in one step.
     int PIECE_MAX_BYTES = 1 << 20;
 
     /// Starts a restore.
@@ -15,14 +15,14 @@ public sealed interface RestoreCommand extends Command {
     /// @param size the size of the file in bytes
     record Begin(long id, long size) implements RestoreCommand {}
 
-    /// Brings a piece of the file. One that is there already changes nothing.
+    /// Adds a piece of the file. A repeated piece changes nothing.
     ///
     /// @param id of the restore
     /// @param offset of the piece in the file
     /// @param piece its bytes
     record Append(long id, long offset, Value piece) implements RestoreCommand {}
 
-    /// Replaces the state by what the file says, or changes nothing.
+    /// Replaces the state with the file's, or changes nothing.
     record Commit(long id) implements RestoreCommand {}
 
     /// Forgets the pieces.

@@ -243,7 +243,7 @@ record Authorizer(Handler next, Caller caller) {
         }
     }
 
-    /// Both branches count: which one is taken depends on what is there.
+    /// Both branches are checked, since the data decides which one runs.
     private void check(Txn txn, Context context) {
         caller.requireValid();
         for (Txn.Compare compare : txn.compares()) {
@@ -272,7 +272,7 @@ record Authorizer(Handler next, Caller caller) {
         }
     }
 
-    /// The message names no key: it may be one that the caller may not know of.
+    /// The message names no key, since the caller may not be allowed to see it.
     private void check(Permission permission, List<Key> keys, long id) {
         try {
             keys.forEach(key -> caller.require(permission, key));

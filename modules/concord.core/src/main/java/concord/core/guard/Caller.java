@@ -86,8 +86,8 @@ public final class Caller {
         }
     }
 
-    /// @param what needs it, for the message
-    /// @throws ConcordException.Forbidden when it may not do this with all keys
+    /// @param what the action, for the message
+    /// @throws ConcordException.Forbidden if the caller lacks the permission on any key
     void requireEverywhere(Permission permission, String what) {
         Principal known = principal.get();
         if (!known.mayEverywhere(permission)) {
@@ -95,8 +95,8 @@ public final class Caller {
         }
     }
 
-    /// @param what needs it, for the message
-    /// @throws ConcordException.Forbidden when it is no admin
+    /// @param what the action, for the message
+    /// @throws ConcordException.Forbidden if the caller is not an admin
     void requireAdmin(String what) {
         requireEverywhere(Permission.ADMIN, what);
     }

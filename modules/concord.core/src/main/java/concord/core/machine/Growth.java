@@ -57,7 +57,7 @@ final class Growth {
         return operations.stream().mapToLong(it -> of(it, postings)).sum();
     }
 
-    /// Indexes that are still being built count with what they lack.
+    /// An index that is still being built counts with its missing entries.
     private static long of(Index index, State state) {
         if (state.indexes.get(index.name()) != null) {
             return 0;

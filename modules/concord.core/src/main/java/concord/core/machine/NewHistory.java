@@ -3,8 +3,8 @@ package concord.core.machine;
 /// Chooses the revision at which a history starts that replaces a lost one under its clients.
 /// Fencing tokens and lease ids are revisions, so it must be above all that the lost one reached.
 ///
-/// No state tells how far that was, or how often it has been replaced before. The clock does: a new
-/// history starts at the microseconds since 1970, and no store sustains a million revisions a
+/// No state records how far that was, or how often it has been replaced before. The clock does: a
+/// new history starts at the microseconds since 1970, and no store sustains a million revisions a
 /// second. That stays below 2^53, which JSON holds exactly, until the year 2255.
 final class NewHistory {
 

@@ -202,8 +202,8 @@ public final class StoreMachine implements Machine {
         return published.counts;
     }
 
-    /// How many keys a reader sees now, or nothing when some that have expired are still counted:
-    /// then they have to be looked at one by one; on any thread.
+    /// The number of keys that a reader sees now. Empty if expired keys are still counted, so that
+    /// the caller must check each key. Safe on any thread.
     public OptionalLong visibleKeys() {
         Published now = published;
         return now.nextDeadline > now.time
@@ -300,7 +300,7 @@ public final class StoreMachine implements Machine {
         return replay(at, format, commands, reply -> {});
     }
 
-    /// Applies an entry from its bytes and tells the replies.
+    /// Applies an entry from its bytes and reports the replies.
     ///
     /// @return how many there were
     int replay(Position at, int format, ByteBuffer commands, Consumer<Reply> replies) {

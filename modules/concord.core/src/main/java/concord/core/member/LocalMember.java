@@ -56,7 +56,7 @@ public final class LocalMember implements AutoCloseable {
 
         /// Opens one over the state machine.
         ///
-        /// @throws ConcordException.OpenFailed when it cannot be opened, with what to do
+        /// @throws ConcordException.OpenFailed if it cannot be opened
         Engine open(Settings settings, StoreMachine machine, Observer observer);
     }
 
@@ -79,7 +79,7 @@ public final class LocalMember implements AutoCloseable {
     /// Opens a member.
     ///
     /// @param directory where the root token is written; none for a member in memory
-    /// @throws ConcordException.OpenFailed when it cannot be opened, with what to do
+    /// @throws ConcordException.OpenFailed if it cannot be opened
     public LocalMember(
             Settings settings,
             Observers observers,

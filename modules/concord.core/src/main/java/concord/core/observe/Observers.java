@@ -53,8 +53,8 @@ public final class Observers implements Observer {
         }
     }
 
-    /// Whether someone follows the member's life: it is the server, which brings the setting
-    /// `log.level`, or in a cluster. Any other is a detail of its application.
+    /// Whether the member has an operator: it is in a cluster, or it is the server, which declares
+    /// `log.level`. Any other member is a detail of its application.
     private static boolean isOperated(Settings settings) {
         return Settings.known().stream()
                 .anyMatch(setting ->

@@ -55,7 +55,7 @@ public final class Canonical {
         }
     }
 
-    /// Consumes the value at which a parser of `json` stands, and returns its encoding.
+    /// Consumes the current value of a parser of `json`, and returns its encoding.
     static byte[] encode(byte[] json, JsonParser parser) throws IOException {
         return switch (parser.currentToken()) {
             case VALUE_NULL -> new byte[] {NULL};

@@ -48,7 +48,7 @@ public final class IndexedValues {
                 : List.of();
     }
 
-    /// Consumes the value at which a parser of `json` stands, and returns its values.
+    /// Consumes the current value of a parser of `json`, and returns its values.
     static List<byte[]> of(byte[] json, JsonParser parser, int keyBytes) throws IOException {
         Distinct values = new Distinct(keyBytes, MAX_BYTES);
         each(json, parser, values);

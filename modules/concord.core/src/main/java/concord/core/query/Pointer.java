@@ -65,7 +65,7 @@ public final class Pointer {
         return tokens;
     }
 
-    /// A test of the value at which a parser of a document stands.
+    /// A test of a parser's current value.
     @FunctionalInterface
     interface Test {
         boolean holds(byte[] json, JsonParser parser) throws IOException;

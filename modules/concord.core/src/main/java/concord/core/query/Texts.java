@@ -19,7 +19,7 @@ final class Texts {
 
     private Texts() {}
 
-    /// Returns the string at which a parser of `json` stands.
+    /// Returns the current string of a parser of `json`.
     static byte[] current(byte[] json, JsonParser parser) throws IOException {
         int start = (int) parser.currentTokenLocation().getByteOffset() + 1;
         boolean isPlain = true;
@@ -64,7 +64,7 @@ final class Texts {
     static final class Search {
         private final byte[] part;
 
-        /// For each length of a partial match, the length to go on with after a mismatch.
+        /// For each length of a partial match, the length to continue with after a mismatch.
         private final int[] fallback;
 
         Search(byte[] part) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param level the consistency of a read; empty for the server's default
 /// @param timeout how long the request may take
-/// @param permit what allowed a write; null if nothing has to hold when it is applied
+/// @param permit the rights that allowed a write; null if they need no check when it is applied
 public record Context(Optional<Consistency> level, Duration timeout, @Nullable Permit permit) {
 
     /// Options without a permit.

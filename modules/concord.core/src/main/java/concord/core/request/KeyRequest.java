@@ -195,7 +195,7 @@ public sealed interface KeyRequest<R> extends Request<R> {
         }
     }
 
-    /// Counts what a query finds.
+    /// Counts the matches of a query.
     record CountFound(Query query) implements KeyRequest<Long> {
         @Override
         public OperationKind kind() {
@@ -208,7 +208,7 @@ public sealed interface KeyRequest<R> extends Request<R> {
         }
     }
 
-    /// Deletes what a query finds.
+    /// Deletes the matches of a query.
     record DeleteFound(Query query) implements KeyRequest<Changed> {
         @Override
         public OperationKind kind() {

@@ -3,7 +3,7 @@ package concord.core.spi;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A value that a thread has while it runs some work. It stands for `ScopedValue`, which Java 21
+/// A value that a thread has while it runs some work. It replaces `ScopedValue`, which Java 21
 /// lacks.
 @SuppressWarnings("ThreadLocalUsage") // its instances are static
 final class ThreadScope<V> {

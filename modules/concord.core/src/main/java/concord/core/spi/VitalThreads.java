@@ -13,7 +13,7 @@ public record VitalThreads(BiConsumer<String, Throwable> stop) {
         return Thread.ofPlatform().daemon().name(name).uncaughtExceptionHandler(this::died);
     }
 
-    /// Stops the member for a thread that cannot go on.
+    /// Stops the member for a thread that has died.
     public void died(Thread thread, Throwable cause) {
         stop.accept(
                 "its thread "

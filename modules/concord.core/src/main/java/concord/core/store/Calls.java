@@ -75,7 +75,7 @@ public record Calls(
         }
     }
 
-    /// The barrier, or a time-out where it does not pass in time.
+    /// The read barrier, which fails when the timeout expires.
     CompletableFuture<Void> barrier(Context context) {
         CompletableFuture<Void> barrier = engine.barrier(context.consistency());
         Duration timeout = context.timeout();
@@ -156,7 +156,7 @@ public record Calls(
 
     /// @param timeout how long the call may take
     /// @param start when the call began: waiting for room is part of it
-    /// @param write what was proposed; null when it is a read that waits
+    /// @param write the proposal; null for a read
     private <T> T await(
             CompletableFuture<T> future, Duration timeout, long start, @Nullable Pending<?> write) {
         if (timeout.toNanos() - (System.nanoTime() - start) > SharedTimer.PERIOD.toNanos()) {

@@ -78,8 +78,8 @@ public record Limits(long own, LongSupplier common, int batchMax) {
         }
     }
 
-    /// The most that a transaction does on any path through it and its nested ones, and then what
-    /// all of its branches contain.
+    /// The size of the largest path through a transaction and its nested ones, and the total size
+    /// of all branches.
     private record Size(
             int compares, int operations, long bytes, long parts, long predicateBytes) {}
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A timed wait on a virtual thread schedules and cancels a timer task, which costs about as much
 /// as the rest of a put. Callers therefore park without a limit first. The few that are still
-/// parked when this timer fires go on with an ordinary timed wait, so timeouts stay exact.
+/// parked when this timer fires continue with an ordinary timed wait, so timeouts stay exact.
 public final class SharedTimer {
 
     /// The longest that [#await] waits.

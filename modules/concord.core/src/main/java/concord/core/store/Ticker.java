@@ -56,8 +56,8 @@ public final class Ticker implements AutoCloseable {
         thread.start();
     }
 
-    /// Wakes the thread only when it sleeps: while it waits for a tick, entries go on to be
-    /// applied.
+    /// Wakes the thread only if it sleeps, since entries are still applied while it waits for a
+    /// tick.
     private void applied() {
         long until = sleepsUntil;
         if (until != 0 && isEarlier(until)) {

@@ -172,7 +172,7 @@ final class Subscription implements SignallingWatcher {
         return !sleeps || end != null;
     }
 
-    /// Makes every further read fail, and tells the reader.
+    /// Makes every further read fail, and wakes the reader.
     void end(Supplier<ConcordException> why) {
         if (end == null) {
             end = why;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A process that is ended while a backup comes, as by Ctrl-C.
+/// A process is terminated, as by Ctrl-C, while it receives a backup.
 @Timeout(60)
 class EndedWhileReceivingTest {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Which commands go on while there is no room for more data.
+/// The commands that a full store accepts.
 class CommandTest {
 
     private static final Key KEY = Key.of("key");

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// permitted operations succeed, and the others change nothing.
 class AuthorisationMatrixTest {
 
-    /// A role, and what it grants, said in another way than [Grant] does.
+    /// A role and its grants, described independently of [Grant].
     record Has(String name, String prefix, Set<Permission> permissions) {
 
         Grant grant() {

@@ -83,7 +83,7 @@ class GuardTest {
                 inside.tokens().create("test", List.of("viewer"), Duration.ofSeconds(1));
         Store store = concord.as(issued.secret()).store();
         Watcher watcher = store.watch(Watch.all());
-        // The tick that removes it tells the watcher.
+        // The tick that removes the token notifies the watcher.
         assertThrows(ConcordException.Unauthorized.class, watcher::next);
         assertThrows(ConcordException.Unauthorized.class, () -> store.get("a/1"));
         assertEquals(List.of(), inside.tokens().list());

@@ -90,7 +90,7 @@ class SeenOperationsTest {
         try {
             operation.call().run(access, target);
         } catch (ConcordException e) {
-            // a member in memory has no others; what counts is that it was asked
+            // a member in memory has no peers; only the call matters
         }
     }
 

@@ -99,7 +99,7 @@ final class Driver {
         return bytes.toByteArray();
     }
 
-    /// A driver of a new machine that holds what an image holds.
+    /// A driver of a new machine, loaded from an image.
     static Driver restored(byte[] image) throws IOException {
         Driver driver = new Driver();
         driver.applied =

@@ -62,11 +62,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/// Pins the bytes that stand in logs and snapshots: data that was written has to be readable by
-/// every later version.
+/// Pins the bytes of logs and snapshots: every later version must read them.
 ///
 /// A failure here means that a format changed. Give the new one a new version ([Codec#FORMAT],
-/// [SnapshotFormat#VERSION]), go on reading the old one, and add a golden file for the new version.
+/// [SnapshotFormat#VERSION]), keep reading the old one, and add a golden file for the new version.
 /// The old file stays as it is.
 class GoldenBytesTest {
 

@@ -17,8 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// An image stays what the state was when it was taken, however long it is held and whatever is
-/// written meanwhile.
+/// An image keeps its state, however long it is held and whatever is written meanwhile.
 class HeldImagesTest {
 
     /// An image, and the bytes of a member that stopped where it was taken.

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Which transaction is the one that an idempotency key was used for before.
+/// How a retried transaction is matched with the record of its idempotency key.
 class IdempotencyRecordsTest {
 
     private static final StoredValue TEXT =

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// The machine against the [Model]: every reply, every entry, every range of every revision, and
-/// what watches hear of it.
+/// every change that a watch receives.
 class ModelTest {
 
     @Test

@@ -23,7 +23,7 @@ class ResponseBudgetTest {
 
     private final Driver driver = new Driver();
 
-    /// A few bytes that stand for many.
+    /// A few bytes that inflate to many.
     private static StoredValue zeros(long length) {
         return StoredValue.raw(new byte[(int) length]).deflated(1);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// The specification of the machine, as scenarios in `src/test/scenarios`: a title, and steps of a
-/// command, `----`, and what it answers. Each scenario begins with an empty machine.
+/// command, `----`, and its reply. Each scenario begins with an empty machine.
 ///
 /// With `-Dgolden.update=true` the answers are regenerated; then review the diff.
 class ScenariosTest {

@@ -36,9 +36,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Plays the steps of a scenario on a machine, and says what it answers.
+/// Runs the steps of a scenario on a machine, and returns its replies.
 ///
-/// Log time begins at 0 and stands still but for `advance`.
+/// Log time starts at 0 and moves only with `advance`.
 final class Stage {
 
     private StoreMachine machine = new StoreMachine();

@@ -87,7 +87,7 @@ final class Words {
                 : Value.json(text);
     }
 
-    /// A number that is given as an option, here or nowhere.
+    /// An optional numeric option.
     OptionalLong number(String name) {
         for (String word : words) {
             if (word.startsWith(name + "=")) {

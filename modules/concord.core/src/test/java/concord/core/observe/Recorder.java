@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Writes down what it sees.
+/// Records the operations that it observes.
 public class Recorder implements Observer, OperationObserver {
 
     /// An operation from its beginning to its end.

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// One pass finds for each pointer what is found by following it alone.
+/// One pass finds the same values as following each pointer alone.
 class IndexedFieldsTest {
 
     private static final List<String> NAMES = List.of("a", "b", "é", "0", "1", "", "~/");

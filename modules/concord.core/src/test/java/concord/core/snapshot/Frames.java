@@ -17,7 +17,7 @@ public final class Frames {
 
     private Frames() {}
 
-    /// Writes what a test wants.
+    /// Writes arbitrary content.
     public interface Writing {
         void to(DataOutputStream out) throws IOException;
     }
@@ -49,7 +49,7 @@ public final class Frames {
         return joined(MAGIC, framed(content));
     }
 
-    /// A snapshot at [#REVISION] with a right head, whose entries are what a test wants.
+    /// A snapshot at [#REVISION] with a valid header and arbitrary entries.
     public static byte[] imageOfEntries(Writing entries) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(content);

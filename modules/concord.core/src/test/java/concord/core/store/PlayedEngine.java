@@ -14,7 +14,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// An engine that does what a test says: it answers nothing by itself.
+/// An engine that a test controls: it answers nothing by itself.
 final class PlayedEngine implements Engine {
 
     /// The accepted proposals.

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Gives the state machine the stack that the most deeply nested JSON needs. The JVM's default is
-/// enough. With a smaller `-Xss`, which also sizes Ratis' threads, the work moves to a thread of
-/// ours.
+/// enough. With a smaller `-Xss`, which also sizes Ratis' threads, the work moves to a dedicated
+/// thread.
 final class ApplyStack {
 
     private static final long KIB = 1_024;

@@ -148,7 +148,7 @@ class ResendTest {
                 LogEntry.read(ByteBuffer.wrap(line.getFirst().attempt())).origin());
     }
 
-    /// Its callers have not been told yet, so it is in flight still, with its old number.
+    /// Its callers have no answer yet, so it is still in flight with its old number.
     @Test
     void aBatchThatWasAppliedIsNotFoundByItsNumberInANewSession() {
         List<Runnable> held = new ArrayList<>();

@@ -191,7 +191,8 @@ class DamagedLogTest {
         return bytes;
     }
 
-    /// Where the last entry ends; its sum may end in zeros, as what is preallocated after it does.
+    /// The end of the last entry. Its checksum may end in zeros, like the preallocated space after
+    /// it.
     private static int endOf(byte[] segment) {
         int end = segment.length;
         while (segment[end - 1] == 0) {

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Log time goes on from a snapshot with no entry behind it, whatever the wall clock says.
+/// Log time continues from a snapshot with no later entry, regardless of the wall clock.
 class SnapshotTimeTest {
 
     private static final Instant START = Instant.ofEpochMilli(1_767_225_600_000L);

@@ -41,7 +41,7 @@ class RemovalTest {
                         APPLIED));
     }
 
-    /// Members that are removed are sent nothing more, and may have to be told.
+    /// A removed member receives no more entries, so it may need to learn this from another.
     @Test
     void aNewerConfigurationOfAnotherMemberProvesARemoval() {
         RaftConfiguration own = configuration(10, "n1", "n2", "n3");
@@ -61,7 +61,7 @@ class RemovalTest {
         assertFalse(removal.isToldBy(introduction(Introduction.NOWHERE, "n1", "n2"), CLUSTER, own));
     }
 
-    /// While it catches up it applies what is from before it was added, and leaders may change.
+    /// While it catches up, it applies entries from before it was added, and leaders may change.
     @Test
     void aMemberThatIsBeingAddedWasNotRemoved() {
         RaftConfiguration before = configuration(10, "n1", "n2");

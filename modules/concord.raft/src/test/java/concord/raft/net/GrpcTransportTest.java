@@ -7,7 +7,7 @@ import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/// A member that cannot listen fails to open; its process goes on.
+/// A member that cannot listen fails to open; its process keeps running.
 class GrpcTransportTest {
 
     @Test

@@ -92,7 +92,7 @@ class AppliedIndexTest {
         }
     }
 
-    /// A leader of itself that has committed what is not applied yet.
+    /// A standalone leader with committed entries that are not applied yet.
     ///
     /// @param isLeading whether it knows that without asking
     private record Leader(boolean isLeading) implements ReadBarrier.Raft {

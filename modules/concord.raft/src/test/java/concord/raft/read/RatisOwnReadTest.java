@@ -37,16 +37,16 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Why there is a read barrier of our own: the schedule of [StaleReadTest] with Ratis alone and its
-/// option `LINEARIZABLE`. The deposed leader answers what is stale. When this fails, Ratis has
-/// mended it, and ADR 12 may be looked at again.
+/// The reason for Concord's own read barrier: the schedule of [StaleReadTest] on plain Ratis with
+/// `LINEARIZABLE` reads. The deposed leader returns a stale value. If this test fails, Ratis has
+/// fixed that, and ADR 12 can be reconsidered.
 class RatisOwnReadTest {
 
     private static final TimeDuration SILENCE = TimeDuration.valueOf(2, TimeUnit.SECONDS);
     private static final TimeDuration LONG = TimeDuration.valueOf(5, TimeUnit.MINUTES);
 
-    /// The member that is deposed: it leads first, and it is slow to notice that it has lost its
-    /// followers, as a leader is that does not get to run.
+    /// The deposed member. It leads first and, like a paused leader, is slow to notice that it has
+    /// lost its followers.
     private static final String DEPOSED = "r3";
 
     @TempDir Path directory;

@@ -11,14 +11,14 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.netty.buffer.UnpooledByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
-/// Handshakes between the TLS engines that Ratis' gRPC makes, without the sockets around them: what
-/// fails does so on this thread, and for its own reason.
+/// Handshakes between the TLS engines of Ratis' gRPC, without sockets, so that a failure occurs on
+/// this thread with its real cause.
 final class Handshake {
 
     /// Serial numbers of certificates.
     ///
-    /// @param ofServer what the client was shown
-    /// @param ofClient what the server was shown
+    /// @param ofServer the certificate that the client saw
+    /// @param ofClient the certificate that the server saw
     record Met(String ofServer, String ofClient) {}
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -91,7 +91,8 @@ final class Handshake {
                     case NEED_UNWRAP, NEED_UNWRAP_AGAIN, FINISHED, NOT_HANDSHAKING -> {
                         in.flip();
                         ByteBuffer content = ByteBuffer.allocate(1 << 17);
-                        // even of nothing: OpenSSL goes on by it after a task
+                        // Unwrap even an empty buffer: OpenSSL needs the call to continue after a
+                        // task.
                         boolean received = engine.unwrap(in, content).bytesConsumed() > 0;
                         in.compact();
                         yield received;

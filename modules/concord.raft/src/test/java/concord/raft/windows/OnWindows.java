@@ -104,7 +104,7 @@ final class OnWindows {
         assertEquals(List.of(Files.getOwner(file)), acl.stream().map(AclEntry::principal).toList());
     }
 
-    /// Writes on, and tells whether a snapshot has replaced the start of the log.
+    /// Keeps writing, and returns whether a snapshot has replaced the start of the log.
     private static boolean hasPurged(Store store, Durable member) {
         Store patient = store.timeout(PATIENCE);
         Durable.fill(patient, "k", 10, 64 << 10);

@@ -31,7 +31,7 @@ class SeenCallsTest {
             new Observer() {
                 @Override
                 public void on(Event event) {
-                    // not what this is about
+                    // irrelevant to this test
                 }
 
                 @Override

@@ -273,7 +273,7 @@ class WatchCallsTest {
         assertFalse(received.isEnded());
     }
 
-    /// It stands still while others go on over the same connection.
+    /// One watch stalls while others continue on the same connection.
     @Test
     void aSlowReaderDoesNotBlockOthers() throws Exception {
         Received<WatchRequest, WatchResponse> slow = Received.asked();

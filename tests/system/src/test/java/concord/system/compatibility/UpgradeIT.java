@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class UpgradeIT {
 
-    /// Leaders change when the test says so. Members compare their states all the time, and one
-    /// that differs stops; snapshots are frequent and small, so a member that was down gets one.
+    /// Only the test changes the leader. Members compare their states all the time, and one that
+    /// differs stops; snapshots are frequent and small, so a member that was down gets one.
     private static final List<String> OPTIONS =
             List.of(
                     "--raft-election-timeout=2s",

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A package index of a size that suits a test: what this machine has installed, when it is a
-/// Debian, filled up with made up packages of the same shape.
+/// A package index sized for a test: the packages installed on this machine, if it runs Debian,
+/// padded with generated ones of the same shape.
 final class Sample {
     private static final Path INSTALLED = Path.of("/var/lib/dpkg/status");
     private static final int PACKAGES = 3000;

@@ -5,8 +5,8 @@ import java.io.IOException;
 /// The process to kill: a durable store under load.
 interface Victim {
 
-    /// Starts the process on the data that the last one left, looks at all documents and stores the
-    /// missing ones, until that is done or the process is killed.
+    /// Starts the process on the previous run's data, checks all documents and stores the missing
+    /// ones, until it finishes or is killed.
     ///
     /// @return whether it was killed
     boolean run(Ledger ledger, Kill kill) throws IOException, InterruptedException;

@@ -24,7 +24,7 @@ final class Machines implements AutoCloseable {
     /// The exit code and output of a command.
     ///
     /// @param code its exit code
-    /// @param printed what it printed, errors too
+    /// @param printed its stdout and stderr
     record End(int code, String printed) {}
 
     /// Starts them.

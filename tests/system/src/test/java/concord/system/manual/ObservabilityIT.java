@@ -54,8 +54,8 @@ class ObservabilityIT {
     private @Nullable Process prometheus;
     private URI address;
 
-    /// Puts this cluster's addresses into what is shipped, as a user would, and leaves less time
-    /// between two looks at a member.
+    /// Puts this cluster's addresses into the shipped files, as a user would, and shortens the
+    /// scrape interval.
     private void copyWhatIsShipped() throws IOException {
         Path from = DEPLOY.resolve("prometheus");
         Path to = Files.createDirectories(directory.resolve("deploy/prometheus"));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Does what `docs/operations.md` says, on machines of its own.
+/// Follows `docs/operations.md` on simulated machines.
 @Tag("system")
 class OperationsIT {
 
@@ -31,15 +31,15 @@ class OperationsIT {
     private static final List<String> MACHINES =
             List.of("ops=10.0.0.9", "n1=10.0.0.1", "n2=10.0.0.2", "n3=10.0.0.3", "n4=10.0.0.4");
 
-    /// Members and Prometheus notice by and by what has changed.
+    /// Members and Prometheus need time to notice a change.
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir Path directory;
 
     /// Something to type.
     ///
-    /// @param machines on each of which
-    /// @param example what, and what it prints
+    /// @param machines the machines that run the example
+    /// @param example the command and its output
     private record Step(List<String> machines, ShellExample example) {}
 
     /// The steps of the page. After its prompt a command has the lines of its here-document, and

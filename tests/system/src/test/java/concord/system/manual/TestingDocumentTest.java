@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Java examples of the page on tests are one program that does what stands there.
+/// Runs the Java examples of the page on testing as one program.
 @Tag("long")
 class TestingDocumentTest {
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs what `docs/tls.md` shows, with the image. A server runs until the next one is started.
+/// Runs the examples of `docs/tls.md` with the image. A server runs until the next one starts.
 @Tag("system")
 class TlsDocumentIT {
 

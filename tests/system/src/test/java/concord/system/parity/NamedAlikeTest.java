@@ -36,7 +36,7 @@ class NamedAlikeTest {
 
         @Override
         public void on(Event event) {
-            // not what this is about
+            // irrelevant to this test
         }
 
         @Override

@@ -103,7 +103,7 @@ final class Screen implements AutoCloseable {
 
     /// Runs a command on an empty screen.
     ///
-    /// @return what is on the screen when it has ended with this exit code, without what was typed
+    /// @return the screen's output once the command has exited with this code, without the input
     String run(int code, String line) {
         begin(line);
         return ended(code);
@@ -111,7 +111,7 @@ final class Screen implements AutoCloseable {
 
     /// Waits until the command has ended with this exit code.
     ///
-    /// @return what is on the screen then, without what was typed
+    /// @return the screen's output, without the input
     String ended(int code) {
         Await.until(() -> "an end:\n" + text(), Image.PATIENCE, () -> ENDED.matcher(text()).find());
         String text = text();

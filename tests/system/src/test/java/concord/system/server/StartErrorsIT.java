@@ -27,7 +27,7 @@ class StartErrorsIT {
 
     /// Runs a start that fails.
     ///
-    /// @return what it says, without the lines of the log
+    /// @return its error message, without log lines
     private String refusal(int code, ServerProcess server) {
         try (server) {
             ServerProcess.End end = server.end();

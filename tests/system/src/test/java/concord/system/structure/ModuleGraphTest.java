@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Pins what each module of ours requires, exports, opens, uses and provides, as it was compiled.
+/// Pins what each Concord module requires, exports, opens, uses and provides, as it was compiled.
 ///
 /// A new edge of the graph is a decision, so it shows up in a review as a changed line of
 /// `src/test/golden/module-graph.txt`. To regenerate that file:

@@ -97,7 +97,7 @@ class MemoryEngineTest {
         }
     }
 
-    /// A proposal that tells which thread completed it.
+    /// A proposal that records which thread completed it.
     private static final class Waiting implements Proposal {
         private final CompletableFuture<Thread> completedBy = new CompletableFuture<>();
 

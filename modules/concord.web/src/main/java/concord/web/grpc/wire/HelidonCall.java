@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs a call on Helidon's gRPC handler, and closes that handler's gaps (ADR 18).
 ///
-/// The handler receives only whole, valid messages that the service has asked for, hears of every
-/// abort, and sends through [Outgoing]. Its buffers count against the memory budget.
+/// The handler receives only whole, valid messages that the service has asked for, is notified of
+/// every abort, and sends through [Outgoing]. Its buffers count against the memory budget.
 ///
 /// Requests are delivered on the stream's thread. The service may answer from any thread.
 final class HelidonCall {

@@ -140,7 +140,7 @@ public final class FrameClient implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /// Reads what comes until the server ends the connection.
+    /// Reads until the server closes the connection.
     public void readToTheEnd() throws IOException {
         input.transferTo(OutputStream.nullOutputStream());
     }

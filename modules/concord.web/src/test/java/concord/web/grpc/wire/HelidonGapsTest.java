@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The defects of Helidon's own gRPC support. ADR 18 rests on these tests: when one fails after an
-/// upgrade, Helidon has closed that gap, and code of ours can go.
+/// upgrade, Helidon has closed that gap, and a workaround can go.
 @Timeout(60)
 class HelidonGapsTest {
 

@@ -50,7 +50,7 @@ class StoppingServerTest {
 
         @Override
         public void on(Event event) {
-            // not what this is about
+            // irrelevant to this test
         }
 
         @Override

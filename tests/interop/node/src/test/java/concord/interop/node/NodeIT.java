@@ -10,8 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The tests in `tests/interop/node`, which Node.js runs against the image: a browser, and what it
-/// can do.
+/// The browser and client tests in `tests/interop/node`, which Node.js runs against the image.
 @Tag("long")
 @Tag("system")
 class NodeIT {
