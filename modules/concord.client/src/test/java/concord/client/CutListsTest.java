@@ -58,7 +58,7 @@ class CutListsTest {
         }
     }
 
-    private TwoWays ways;
+    private TwoProxies proxies;
     private Concord concord;
     private Client client;
 
@@ -69,13 +69,13 @@ class CutListsTest {
         for (int i = 0; i < KEYS; i += 100) {
             concord.store().bulk(IntStream.range(i, i + 100).mapToObj(CutListsTest::put).toList());
         }
-        ways = TwoWays.to(concord);
-        client = ways.client();
+        proxies = TwoProxies.to(concord);
+        client = proxies.client();
     }
 
     @AfterEach
     void close() throws Exception {
-        ways.close();
+        proxies.close();
     }
 
     /// `n` sorts differently from the keys.
@@ -111,14 +111,14 @@ class CutListsTest {
             for (Iterator<Entry> it = stream.iterator(); it.hasNext(); ) {
                 listed.add(said(it.next()));
                 if (listed.size() % 500 == 1) {
-                    ways.cut();
+                    proxies.cut();
                     write(cuts++);
                 }
             }
         }
         assertEquals(expected, listed);
         assertEquals(6, cuts);
-        assertTrue(ways.other().answeredBytes() > 0, "nothing went over the other way");
+        assertTrue(proxies.other().answeredBytes() > 0, "nothing went over the other way");
     }
 
     @ParameterizedTest
@@ -127,14 +127,14 @@ class CutListsTest {
         try (Stream<Entry> stream = listing.of(client.store())) {
             Iterator<Entry> it = stream.iterator();
             it.next();
-            ways.one().refuse(true);
-            ways.other().refuse(true);
-            ways.cut();
+            proxies.one().refuse(true);
+            proxies.other().refuse(true);
+            proxies.cut();
             write(0);
             long newest = concord.store().put("last", Value.of(1)).revision();
             concord.store().compact(newest);
-            ways.one().refuse(false);
-            ways.other().refuse(false);
+            proxies.one().refuse(false);
+            proxies.other().refuse(false);
             var compacted =
                     assertThrows(
                             ConcordException.Compacted.class, () -> it.forEachRemaining(_ -> {}));
@@ -145,14 +145,14 @@ class CutListsTest {
     @Test
     void aListThatCannotBeResumedFails() {
         try (Client impatient =
-                        Client.builder(ways.one().address())
+                        Client.builder(proxies.one().address())
                                 .timeout(Duration.ofSeconds(10))
                                 .connect();
                 Stream<Entry> stream = impatient.store().stream(Range.all())) {
             Iterator<Entry> it = stream.iterator();
             it.next();
-            ways.one().refuse(true);
-            ways.one().cut();
+            proxies.one().refuse(true);
+            proxies.one().cut();
             var failure =
                     assertThrows(
                             ConcordException.Unavailable.class, () -> it.forEachRemaining(_ -> {}));

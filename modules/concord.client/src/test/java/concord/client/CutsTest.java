@@ -43,20 +43,20 @@ class CutsTest {
     /// Shorter than the 15 seconds after which keepalive detects a silent peer.
     private static final Duration BEFORE_SIGNS_OF_LIFE = Duration.ofSeconds(10);
 
-    private TwoWays ways;
+    private TwoProxies proxies;
     private Concord concord;
     private Client client;
 
     @BeforeEach
     void open() throws Exception {
         concord = Concord.inMemory();
-        ways = TwoWays.to(concord);
-        client = ways.client();
+        proxies = TwoProxies.to(concord);
+        client = proxies.client();
     }
 
     @AfterEach
     void close() throws Exception {
-        ways.close();
+        proxies.close();
     }
 
     /// Cuts both connections repeatedly, at growing intervals so that a busy machine still makes
@@ -69,7 +69,7 @@ class CutsTest {
                 } catch (InterruptedException e) {
                     return;
                 }
-                ways.cut();
+                proxies.cut();
             }
         });
     }
@@ -94,10 +94,10 @@ class CutsTest {
     void aWriteWhoseAnswerIsLostIsNotMadeTwice() {
         Store store = client.store();
         store.put("key", Value.of(0));
-        ways.one().drop(true);
+        proxies.one().drop(true);
         var writing = store.async().put("key", Value.of(1));
         Await.until("the server has written", () -> version("key") == 2);
-        ways.one().cut();
+        proxies.one().cut();
         long revision = writing.join().revision();
         assertEquals(2, version("key"));
         assertEquals(revision, concord.store().get("key").orElseThrow().modRevision());
@@ -111,10 +111,10 @@ class CutsTest {
     void aCallThatCannotBeRetriedReportsAnUnknownOutcome() {
         Store store = client.store();
         store.put("key", Value.of(0));
-        ways.one().drop(true);
+        proxies.one().drop(true);
         var deleting = CompletableFuture.supplyAsync(() -> store.deleteWhere(Query.all()));
         Await.until("the server has deleted", () -> version("key") == 0);
-        ways.one().cut();
+        proxies.one().cut();
         var failure = assertThrows(CompletionException.class, deleting::join).getCause();
         assertInstanceOf(ConcordException.Unavailable.class, failure);
         assertTrue(failure.toString().contains("may or may not"), failure::toString);
@@ -173,14 +173,14 @@ class CutsTest {
         Store store = client.store();
         store.put("key", Value.of(1));
         try (Watcher watcher = store.watch(Watch.all())) {
-            ways.one().refuse(true);
-            ways.other().refuse(true);
-            ways.cut();
+            proxies.one().refuse(true);
+            proxies.other().refuse(true);
+            proxies.cut();
             long last = concord.store().put("key", Value.of(2)).revision();
             concord.store().put("key", Value.of(3));
             concord.store().compact(last + 1);
-            ways.one().refuse(false);
-            ways.other().refuse(false);
+            proxies.one().refuse(false);
+            proxies.other().refuse(false);
             var compacted =
                     assertThrows(
                             ConcordException.Compacted.class,
@@ -197,7 +197,7 @@ class CutsTest {
     @Tag("long")
     void aQuietWatchOutlivesTheHistoryThatItHasPassed() throws Exception {
         Concord member = Concord.inMemory();
-        try (TwoWays told = TwoWays.to(member);
+        try (TwoProxies told = TwoProxies.to(member);
                 Watcher watcher = told.client().store().watch(Watch.key("quiet"))) {
             member.store().put("other", Value.of(1));
             long other = member.store().put("other", Value.of(2)).revision();
@@ -217,8 +217,8 @@ class CutsTest {
     @Test
     void aWatchLeavesAServerThatNeverSpeaks() {
         try (Watcher watcher = quick().watch(Watch.key("key"))) {
-            ways.other().drop(true);
-            ways.one().cut();
+            proxies.other().drop(true);
+            proxies.one().cut();
             concord.store().put("key", Value.of(1));
             Await.until(
                     () -> "the change has come",
@@ -233,7 +233,7 @@ class CutsTest {
             Thread.currentThread().interrupt();
             assertThrows(ConcordException.Unavailable.class, watcher::next);
             assertTrue(Thread.interrupted());
-            ways.one().drop(true);
+            proxies.one().drop(true);
             concord.store().put("key", Value.of(1));
             assertTrue(watcher.poll(BEFORE_SIGNS_OF_LIFE).isPresent());
         }
@@ -253,17 +253,17 @@ class CutsTest {
                 concord.store().bulk(large(round));
             }
             long before = -1;
-            while (before != ways.one().answeredBytes()) {
-                before = ways.one().answeredBytes();
+            while (before != proxies.one().answeredBytes()) {
+                before = proxies.one().answeredBytes();
                 TimeUnit.MILLISECONDS.sleep(300);
             }
-            assertTrue(before < 8 << 20, () -> ways.one().answeredBytes() + " bytes have come");
+            assertTrue(before < 8 << 20, () -> proxies.one().answeredBytes() + " bytes have come");
             for (int round = 0; round < rounds; round++) {
                 assertEquals(60, watcher.poll(PATIENCE).orElseThrow().changes().size());
             }
             assertTrue(
-                    ways.one().answeredBytes() > 30 << 20,
-                    () -> ways.one().answeredBytes() + " bytes");
+                    proxies.one().answeredBytes() > 30 << 20,
+                    () -> proxies.one().answeredBytes() + " bytes");
         }
     }
 

@@ -280,7 +280,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     @Override
-    public void watch() {
+    public void maintain() {
         raft.abstainWhileLeaving();
         noteMembers();
         router.watch();

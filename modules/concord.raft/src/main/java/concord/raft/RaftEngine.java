@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 final class RaftEngine implements Engine, LogListener {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
-    private static final Duration WATCH_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(100);
     private static final int TICKS_PER_PURGE = 10;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(2);
     private static final Duration LAST_SNAPSHOT_LIMIT = Duration.ofSeconds(2);
@@ -94,8 +94,8 @@ final class RaftEngine implements Engine, LogListener {
             Executors.newSingleThreadExecutor(daemon("concord-complete"));
     private final ExecutorService readCompleter =
             Executors.newSingleThreadExecutor(daemon("concord-read"));
-    private final ScheduledExecutorService watch =
-            Executors.newSingleThreadScheduledExecutor(daemon("concord-watch"));
+    private final ScheduledExecutorService maintenance =
+            Executors.newSingleThreadScheduledExecutor(daemon("concord-maintenance"));
     private int ticks;
     private volatile boolean started;
     private final ReentrantLock closing = new ReentrantLock();
@@ -186,8 +186,8 @@ final class RaftEngine implements Engine, LogListener {
             throw e;
         }
         var unused =
-                watch.scheduleWithFixedDelay(
-                        this::watch, 0, WATCH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                maintenance.scheduleWithFixedDelay(
+                        this::maintain, 0, MAINTENANCE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         mode.awaitReady(stopped::get);
         ConcordException.OpenFailed refused = refusedStart;
         if (refused != null) {
@@ -353,11 +353,11 @@ final class RaftEngine implements Engine, LogListener {
         return first;
     }
 
-    private void watch() {
+    private void maintain() {
         try {
             committer.expire(System.nanoTime(), mode.noLeaderReason().orElse(Leadership.NO_LEADER));
             if (stopped.get() == null) {
-                mode.watch();
+                mode.maintain();
                 mode.failure()
                         .ifPresent(cause -> onFailed(String.valueOf(cause.getMessage()), cause));
                 disk.check();
@@ -446,7 +446,7 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     private void end(String why, boolean wasServing) {
-        watch.shutdownNow();
+        maintenance.shutdownNow();
         heap.close();
         stop(why);
         mode.close();

@@ -88,7 +88,7 @@ interface RaftMode extends AutoCloseable {
     default void awaitReady(Supplier<@Nullable String> stopped) {}
 
     /// Runs periodic maintenance. Called by one thread.
-    default void watch() {}
+    default void maintain() {}
 
     /// The failure, if Ratis has stopped on its own.
     default Optional<Throwable> failure() {

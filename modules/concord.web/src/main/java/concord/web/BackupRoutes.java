@@ -26,10 +26,10 @@ final class BackupRoutes {
     private static final String BYTES = "application/octet-stream";
     private static final String JSON = "application/json";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     BackupRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
@@ -95,7 +95,7 @@ final class BackupRoutes {
             case BYTES -> streamed.apply(exchange.stream());
             case JSON ->
                     named.apply(
-                            stores.body(exchange, FORM).only(Set.of(NAME)).required(NAME).text());
+                            resolver.body(exchange, FORM).only(Set.of(NAME)).required(NAME).text());
             default -> throw Failure.unsupportedMediaType(type, JSON + " or " + BYTES).exception();
         };
     }

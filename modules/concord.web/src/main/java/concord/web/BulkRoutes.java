@@ -41,18 +41,18 @@ final class BulkRoutes {
     private static final String TTL = "ttl";
     private static final String WITH_TTL = "with_ttl";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     BulkRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
         return List.of(
-                Route.post("/kv/bulk", this::put, Stores.TIMEOUT),
-                Route.post("/kv/bulk/touch", this::touch, Stores.TIMEOUT),
-                Route.post("/kv/bulk/delete", this::delete, Stores.TIMEOUT),
-                Route.post("/kv/bulk/get", this::get, Stores.CONSISTENCY, Stores.TIMEOUT));
+                Route.post("/kv/bulk", this::put, RequestResolver.TIMEOUT),
+                Route.post("/kv/bulk/touch", this::touch, RequestResolver.TIMEOUT),
+                Route.post("/kv/bulk/delete", this::delete, RequestResolver.TIMEOUT),
+                Route.post("/kv/bulk/get", this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT));
     }
 
     private Answer put(Exchange exchange) {
@@ -77,15 +77,15 @@ final class BulkRoutes {
     }
 
     private Answer delete(Exchange exchange) {
-        JsonFields body = stores.json(exchange, "{\"keys\": […]}").only(Set.of(KEYS));
+        JsonFields body = resolver.json(exchange, "{\"keys\": […]}").only(Set.of(KEYS));
         return execute(exchange, keys(body).stream().map(Delete::of).toList());
     }
 
     private Answer get(Exchange exchange) {
-        JsonFields body = stores.json(exchange, "{\"keys\": […]}").only(Set.of(KEYS, WITH_TTL));
+        JsonFields body = resolver.json(exchange, "{\"keys\": […]}").only(Set.of(KEYS, WITH_TTL));
         boolean withTtl = body.flag(WITH_TTL);
         List<Key> keys = keys(body);
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         // A large response holds one value in memory at a time.
         Map<Key, Entry> found =
                 exchange.read(
@@ -118,7 +118,7 @@ final class BulkRoutes {
 
     private List<Mutation<?>> operations(
             Exchange exchange, String form, Function<JsonFields, Mutation<?>> read) {
-        JsonFields body = stores.json(exchange, form).only(Set.of(OPERATIONS));
+        JsonFields body = resolver.json(exchange, form).only(Set.of(OPERATIONS));
         return body.required(OPERATIONS).items(new RequestParts(), it -> read.apply(it.part(form)));
     }
 
@@ -132,7 +132,7 @@ final class BulkRoutes {
 
     /// If a key occurs more than once, its last result is reported.
     private Answer execute(Exchange exchange, List<? extends Mutation<?>> operations) {
-        List<Result> results = stores.of(exchange).bulk(operations);
+        List<Result> results = resolver.store(exchange).bulk(operations);
         Map<String, Result> byKey = new LinkedHashMap<>();
         for (int i = 0; i < results.size(); i++) {
             byKey.put(operations.get(i).key().toString(), results.get(i));

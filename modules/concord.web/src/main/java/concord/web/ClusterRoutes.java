@@ -22,10 +22,10 @@ final class ClusterRoutes {
     private static final String ID = "id";
     private static final String ADDRESS = "address";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     ClusterRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
@@ -54,7 +54,7 @@ final class ClusterRoutes {
 
     private Answer add(Exchange exchange) {
         JsonFields member =
-                stores.json(exchange, "{\"id\": \"…\", \"address\": \"…\"}")
+                resolver.json(exchange, "{\"id\": \"…\", \"address\": \"…\"}")
                         .only(Set.of(ID, ADDRESS));
         String id = member.required(ID).text();
         exchange.access().cluster().add(id, member.required(ADDRESS).text());
@@ -74,7 +74,7 @@ final class ClusterRoutes {
     }
 
     private Answer transfer(Exchange exchange) {
-        String id = stores.json(exchange, "{\"id\": \"…\"}").only(Set.of(ID)).required(ID).text();
+        String id = resolver.json(exchange, "{\"id\": \"…\"}").only(Set.of(ID)).required(ID).text();
         exchange.access().cluster().transfer(id);
         return Answer.ok(data -> data.text("leader", id));
     }

@@ -25,18 +25,18 @@ final class IndexRoutes {
 
     private static final String ONE = "/indexes/{name}";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     IndexRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
         return List.of(
-                Route.get("/indexes", this::list, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.get(ONE, this::get, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.put(ONE, this::create, Stores.TIMEOUT),
-                Route.delete(ONE, this::drop, Stores.TIMEOUT),
+                Route.get("/indexes", this::list, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.get(ONE, this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.put(ONE, this::create, RequestResolver.TIMEOUT),
+                Route.delete(ONE, this::drop, RequestResolver.TIMEOUT),
                 Route.get(
                         ONE + "/lookup",
                         this::lookup,
@@ -44,12 +44,12 @@ final class IndexRoutes {
                         "from",
                         "to",
                         "limit",
-                        Stores.CONSISTENCY,
-                        Stores.TIMEOUT));
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT));
     }
 
     private Indexes indexes(Exchange exchange) {
-        return stores.of(exchange).indexes();
+        return resolver.store(exchange).indexes();
     }
 
     private Answer list(Exchange exchange) {
@@ -75,7 +75,7 @@ final class IndexRoutes {
 
     private Answer create(Exchange exchange) {
         JsonFields body =
-                stores.json(exchange, "{\"path\": \"/role\"}").only(Set.of("path", "unique"));
+                resolver.json(exchange, "{\"path\": \"/role\"}").only(Set.of("path", "unique"));
         Index index =
                 new Index(exchange.parameter(), body.required("path").text(), body.flag("unique"));
         indexes(exchange).create(index);

@@ -56,22 +56,22 @@ final class KeyRoutes {
     private static final Set<String> OF_RAW =
             JsonFields.names(ConditionFields.NAMES, Set.of(TTL, LEASE));
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     KeyRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
         return List.of(
-                Route.put(KEY, this::put, names(OF_RAW, PutFields.RETURN_PREVIOUS, Stores.TIMEOUT)),
-                Route.get(KEY, this::get, WITH_TTL, REVISION, Stores.CONSISTENCY, Stores.TIMEOUT),
+                Route.put(KEY, this::put, names(OF_RAW, PutFields.RETURN_PREVIOUS, RequestResolver.TIMEOUT)),
+                Route.get(KEY, this::get, WITH_TTL, REVISION, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
                 Route.delete(
                         KEY,
                         this::delete,
-                        names(ConditionFields.NAMES, PutFields.RETURN_PREVIOUS, Stores.TIMEOUT)),
-                Route.get(KEY + "/ttl", this::ttl, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.post(KEY + "/touch", this::touch, Stores.TIMEOUT));
+                        names(ConditionFields.NAMES, PutFields.RETURN_PREVIOUS, RequestResolver.TIMEOUT)),
+                Route.get(KEY + "/ttl", this::ttl, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.post(KEY + "/touch", this::touch, RequestResolver.TIMEOUT));
     }
 
     private static String[] names(Set<String> some, String... more) {
@@ -87,7 +87,7 @@ final class KeyRoutes {
             put = put.returningPrevious();
         }
         boolean returnsPrevious = put.returnsPrevious();
-        Written written = stores.of(exchange).put(put);
+        Written written = resolver.store(exchange).put(put);
         Conditions.check(written.outcome(), key, header);
         written.previous().ifPresent(it -> exchange.holdWritten(EntryJson.bytes(it)));
         return Answer.ok(data -> {
@@ -102,10 +102,10 @@ final class KeyRoutes {
         return switch (exchange.contentType().orElse("")) {
             case JSON -> {
                 exchange.query().first(OF_RAW).ifPresent(KeyRoutes::refuseOfRaw);
-                yield PutFields.put(key, stores.body(exchange, PutFields.FORM), PutFields.FIELDS);
+                yield PutFields.put(key, resolver.body(exchange, PutFields.FORM), PutFields.FIELDS);
             }
             case RAW ->
-                    Put.of(key, Value.raw(exchange.body(stores.valueMaxBytes())))
+                    Put.of(key, Value.raw(exchange.body(resolver.valueMaxBytes())))
                             .lifetime(
                                     PutFields.lifetime(
                                             exchange.query().number(TTL).map(KeyRoutes::ttl),
@@ -139,7 +139,7 @@ final class KeyRoutes {
 
     private Answer get(Exchange exchange) {
         Key key = exchange.key();
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         boolean raw = exchange.prefers(RAW);
         boolean withTtl = exchange.query().flag(WITH_TTL);
         Entry entry =
@@ -198,7 +198,7 @@ final class KeyRoutes {
         boolean returnsPrevious = exchange.query().flag(PutFields.RETURN_PREVIOUS);
         Delete delete = Delete.of(key).when(condition);
         Deleted deleted =
-                stores.of(exchange).delete(returnsPrevious ? delete.returningPrevious() : delete);
+                resolver.store(exchange).delete(returnsPrevious ? delete.returningPrevious() : delete);
         if (!condition.equals(Condition.ALWAYS)) {
             Conditions.check(deleted.outcome(), key, header);
         }
@@ -220,7 +220,7 @@ final class KeyRoutes {
 
     private Answer ttl(Exchange exchange) {
         Key key = exchange.key();
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         Entry entry = store.get(key).orElseThrow(() -> absent(key).exception());
         return Answer.ok(data -> EntryJson.ttl(data, entry, store.now()));
     }
@@ -228,8 +228,8 @@ final class KeyRoutes {
     private Answer touch(Exchange exchange) {
         Key key = exchange.key();
         Condition header = Conditions.ofHeaders(exchange);
-        Duration ttl = stores.ttl(exchange);
-        Store store = stores.of(exchange);
+        Duration ttl = resolver.ttl(exchange);
+        Store store = resolver.store(exchange);
         Touch touch = Touch.of(key, ttl);
         boolean existed =
                 header.equals(Condition.ALWAYS)

@@ -24,23 +24,23 @@ final class LeaseRoutes {
     private static final String ALL = "/leases";
     private static final String ONE = "/leases/{id}";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     LeaseRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
         return List.of(
-                Route.post(ALL, this::grant, Stores.TIMEOUT),
-                Route.get(ALL, this::list, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.get(ONE, this::get, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.post(ONE + "/keepalive", this::keepAlive, Stores.TIMEOUT),
-                Route.delete(ONE, this::revoke, Stores.TIMEOUT));
+                Route.post(ALL, this::grant, RequestResolver.TIMEOUT),
+                Route.get(ALL, this::list, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.get(ONE, this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.post(ONE + "/keepalive", this::keepAlive, RequestResolver.TIMEOUT),
+                Route.delete(ONE, this::revoke, RequestResolver.TIMEOUT));
     }
 
     private Answer grant(Exchange exchange) {
-        Duration ttl = stores.ttl(exchange);
+        Duration ttl = resolver.ttl(exchange);
         return answer(exchange, leases -> leases.grant(ttl));
     }
 
@@ -50,13 +50,13 @@ final class LeaseRoutes {
     }
 
     private Answer answer(Exchange exchange, Function<Leases, Lease> action) {
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         Lease lease = action.apply(store.leases());
         return Answer.ok(data -> write(data, lease, store.now()));
     }
 
     private Answer list(Exchange exchange) {
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         List<Lease> all = store.leases().list();
         return Answer.ok(data ->
                 data.objects("leases", all, (json, lease) -> write(json, lease, store.now())));
@@ -64,7 +64,7 @@ final class LeaseRoutes {
 
     private Answer get(Exchange exchange) {
         long id = id(exchange);
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         Lease lease =
                 store.leases()
                         .get(id)
@@ -78,7 +78,7 @@ final class LeaseRoutes {
 
     private Answer revoke(Exchange exchange) {
         long id = id(exchange);
-        stores.of(exchange).leases().revoke(id);
+        resolver.store(exchange).leases().revoke(id);
         return Answer.ok(data -> data.number("revoked", id));
     }
 

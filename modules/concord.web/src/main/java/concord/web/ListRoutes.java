@@ -13,10 +13,10 @@ import java.util.List;
 /// Lists keys in order: a prefix or range as a stream, or one page of a folder.
 final class ListRoutes {
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     ListRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
@@ -34,8 +34,8 @@ final class ListRoutes {
                         "keys_only",
                         "count_only",
                         "revision",
-                        Stores.CONSISTENCY,
-                        Stores.TIMEOUT),
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT),
                 Route.get(
                         "/folders",
                         this::folders,
@@ -43,13 +43,13 @@ final class ListRoutes {
                         "delimiters",
                         "limit",
                         "cursor",
-                        Stores.CONSISTENCY,
-                        Stores.TIMEOUT));
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT));
     }
 
     private Answer folders(Exchange exchange) {
         var query = exchange.query();
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         var folder =
                 new Folder(query.text("prefix").orElse(""), query.text("delimiters").orElse("/"));
         // The page is held in memory, so its size is bounded.
@@ -59,14 +59,14 @@ final class ListRoutes {
                 () -> {},
                 data -> {
                     EntryJson.keys(data, "folders", listing.folders());
-                    data.objects("entries", listing.entries(), Listed.form(exchange, true, store));
-                    Listed.writeCursor(data, listing.next());
+                    data.objects("entries", listing.entries(), EntryPage.form(exchange, true, store));
+                    EntryPage.writeCursor(data, listing.next());
                 });
     }
 
     private Answer list(Exchange exchange) {
         var query = exchange.query();
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         Range range = Ranges.of(query.text("prefix"), query.text("from"), query.text("to"));
         var revision = query.number("revision");
         if (revision.isPresent()) {
@@ -79,10 +79,10 @@ final class ListRoutes {
         int limit = Ranges.limit(query.number("limit"));
         boolean keysOnly = query.flag("keys_only");
         range = Ranges.refined(range, query.text("order"), keysOnly, query.text("cursor"));
-        return Listed.answer(
+        return EntryPage.answer(
                 store,
                 range,
                 limit,
-                Listed.form(exchange, keysOnly, query.flag("with_ttl") ? store : null));
+                EntryPage.form(exchange, keysOnly, query.flag("with_ttl") ? store : null));
     }
 }

@@ -24,42 +24,42 @@ final class QueryRoutes {
 
     private static final String FORM = "{\"prefix\": …, \"where\": …}";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     QueryRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
         return List.of(
-                Route.post("/query", this::find, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.post("/query/count", this::count, Stores.CONSISTENCY, Stores.TIMEOUT),
-                Route.post("/query/delete", this::delete, Stores.TIMEOUT),
-                Route.post("/query/explain", this::explain, Stores.CONSISTENCY, Stores.TIMEOUT));
+                Route.post("/query", this::find, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.post("/query/count", this::count, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.post("/query/delete", this::delete, RequestResolver.TIMEOUT),
+                Route.post("/query/explain", this::explain, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT));
     }
 
     private Answer find(Exchange exchange) {
         Query query = query(exchange);
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         int limit = Ranges.limit(query.limit().orElse(Range.PAGE_ENTRIES));
-        return Listed.answer(
+        return EntryPage.answer(
                 store.stream(query.limit(limit + 1)),
                 limit,
-                Listed.form(exchange, query.keysOnly(), null));
+                EntryPage.form(exchange, query.keysOnly(), null));
     }
 
     private Answer count(Exchange exchange) {
-        long count = stores.of(exchange).count(query(exchange));
+        long count = resolver.store(exchange).count(query(exchange));
         return Answer.ok(data -> data.number("count", count));
     }
 
     private Answer delete(Exchange exchange) {
-        long deleted = stores.of(exchange).deleteWhere(query(exchange));
+        long deleted = resolver.store(exchange).deleteWhere(query(exchange));
         return Answer.ok(data -> data.number("deleted", deleted));
     }
 
     private Answer explain(Exchange exchange) {
-        Plan plan = stores.of(exchange).explain(query(exchange));
+        Plan plan = resolver.store(exchange).explain(query(exchange));
         return Answer.ok(data -> {
             data.text("index", plan.index());
             plan.predicate()
@@ -83,7 +83,7 @@ final class QueryRoutes {
     /// Parses the query in the body. The HTTP cursor can encode any key, unlike the cursor of
     /// [Query#parse], which is a text key.
     private Query query(Exchange exchange) {
-        JsonFields fields = stores.json(exchange, FORM);
+        JsonFields fields = resolver.json(exchange, FORM);
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         RequestParts parts = new RequestParts();
         fields.all().forEach((name, slice) -> tree.set(name, slice.predicate(parts).json()));

@@ -33,10 +33,10 @@ final class RoleRoutes {
     private static final String GRANT_FORM = "{\"permissions\": [\"read\"], \"prefix\": \"a/\"}";
     private static final String FORM = "{\"name\": \"…\", \"grants\": [" + GRANT_FORM + "]}";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     RoleRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
@@ -67,7 +67,7 @@ final class RoleRoutes {
     }
 
     private Answer put(Exchange exchange) {
-        JsonFields body = stores.json(exchange, FORM).only(Set.of(NAME, GRANTS));
+        JsonFields body = resolver.json(exchange, FORM).only(Set.of(NAME, GRANTS));
         RequestParts parts = new RequestParts();
         List<Grant> grants = body.required(GRANTS).items(parts, it -> grant(it, parts));
         AccessRole role = new AccessRole(body.required(NAME).text(), grants);

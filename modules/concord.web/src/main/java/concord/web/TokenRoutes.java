@@ -28,10 +28,10 @@ final class TokenRoutes {
     private static final String TTL = "ttl";
     private static final String FORM = "{\"name\": \"…\", \"roles\": [\"viewer\"]}";
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     TokenRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
@@ -62,7 +62,7 @@ final class TokenRoutes {
     }
 
     private Answer create(Exchange exchange) {
-        JsonFields body = stores.json(exchange, FORM).only(Set.of(NAME, ROLES, TTL));
+        JsonFields body = resolver.json(exchange, FORM).only(Set.of(NAME, ROLES, TTL));
         String name = body.required(NAME).text();
         List<String> roles = body.required(ROLES).items(new RequestParts(), JsonSlice::text);
         Optional<JsonSlice> ttl = body.given(TTL);

@@ -14,19 +14,19 @@ import java.util.List;
 /// Transactions.
 final class TxnRoutes {
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     TxnRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
-        return List.of(Route.post("/txn", this::txn, Stores.TIMEOUT));
+        return List.of(Route.post("/txn", this::txn, RequestResolver.TIMEOUT));
     }
 
     private Answer txn(Exchange exchange) {
-        Txn txn = TxnFields.read(stores.json(exchange, TxnFields.FORM));
-        Store store = stores.of(exchange);
+        Txn txn = TxnFields.read(resolver.json(exchange, TxnFields.FORM));
+        Store store = resolver.store(exchange);
         TxnResult result;
         if (txn.onlyReads()) {
             result = exchange.read(() -> store.txn(txn), TxnResult::bytes);

@@ -35,10 +35,10 @@ final class WatchRoutes {
     private static final String PATTERN = "pattern";
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
-    private final Stores stores;
+    private final RequestResolver resolver;
 
     WatchRoutes(Concord concord) {
-        this.stores = new Stores(concord);
+        this.resolver = new RequestResolver(concord);
     }
 
     List<Route> routes() {
@@ -53,7 +53,7 @@ final class WatchRoutes {
                         FROM_REVISION,
                         TYPES,
                         PATTERN,
-                        Stores.CONSISTENCY));
+                        RequestResolver.CONSISTENCY));
     }
 
     /// Starts a watch. An `EventSource` reconnects when a stream ends, but not after an error
@@ -73,7 +73,7 @@ final class WatchRoutes {
 
     private Answer begun(Exchange exchange) {
         Range range = range(exchange);
-        Store store = stores.of(exchange);
+        Store store = resolver.store(exchange);
         EventId after = after(exchange, store, range);
         Watch watch = Watch.range(range).from(after.next());
         var types = exchange.query().text(TYPES);

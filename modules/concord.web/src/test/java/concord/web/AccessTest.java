@@ -93,7 +93,7 @@ class AccessTest {
                     path.startsWith("/api/docs")
                             || path.startsWith("/api/v1/health")
                             || path.equals("/api/v1/openapi.json");
-            assertEquals(isOpen, route.door().isEmpty(), path);
+            assertEquals(isOpen, route.authenticator().isEmpty(), path);
             if (isOpen) {
                 open++;
                 URI uri = URI.create(server.address() + path);

@@ -109,7 +109,7 @@ class ListenerTlsTest {
         try (HttpEndpoint server = start()) {
             assertEquals(
                     "15030300020246",
-                    FirstWords.answer(server.address(), version, "c02fc030c013c014002f"),
+                    ClientHello.answer(server.address(), version, "c02fc030c013c014002f"),
                     name + " is answered with the fatal alert protocol_version");
         }
     }
@@ -124,11 +124,11 @@ class ListenerTlsTest {
             for (String suites : List.of(cbc, noSecrecy, finiteFields)) {
                 assertEquals(
                         "15030300020228",
-                        FirstWords.answer(server.address(), "0303", suites),
+                        ClientHello.answer(server.address(), "0303", suites),
                         "the fatal alert handshake_failure");
             }
             assertTrue(
-                    FirstWords.answer(server.address(), "0303", cbc + "c02f").startsWith("16"),
+                    ClientHello.answer(server.address(), "0303", cbc + "c02f").startsWith("16"),
                     "a strong one among them is taken");
         }
     }

@@ -59,7 +59,7 @@ class OpenApiTest {
     void saysWhichOperationsNeedATokenAndHowTheyAreRefused() throws Exception {
         var needing = new TreeSet<String>();
         for (Route route : routes()) {
-            if (route.door().isPresent()) {
+            if (route.authenticator().isPresent()) {
                 needing.add(name(route));
             }
         }
@@ -87,7 +87,7 @@ class OpenApiTest {
     void saysHowOperationsCanBeRefusedByWhatTheyTake() throws Exception {
         Set<String> guarded = new TreeSet<>();
         for (Route route : routes()) {
-            if (route.door().isPresent()) {
+            if (route.authenticator().isPresent()) {
                 guarded.add(name(route));
             }
         }

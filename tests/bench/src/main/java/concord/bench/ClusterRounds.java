@@ -17,39 +17,39 @@ record ClusterRounds(Options options) {
     void run() throws Exception {
         var results = new ArrayList<Result>();
         var directory = Scratch.directory(options, "cluster");
-        var sites = new ArrayList<Site>();
+        var deployments = new ArrayList<Deployment>();
         try {
-            for (var kind : options.sites()) {
+            for (var kind : options.deployments()) {
                 System.out.println("warming up " + kind);
-                sites.add(
+                deployments.add(
                         kind.start(
                                 options,
                                 Files.createDirectory(directory.resolve(kind.toString()))));
                 // Of etcd's processes only the client has a JIT compiler.
-                settle(sites.getLast(), options.settle().dividedBy(kind == Site.Kind.ETCD ? 5 : 1));
+                settle(deployments.getLast(), options.settle().dividedBy(kind == Deployment.Kind.ETCD ? 5 : 1));
             }
             for (int round = 0; round < options.rounds(); round++) {
                 for (var load : options.loads()) {
                     for (var operation : options.operations()) {
-                        for (var site : round % 2 == 0 ? sites : sites.reversed()) {
-                            measure(site, operation, load, results);
+                        for (var deployment : round % 2 == 0 ? deployments : deployments.reversed()) {
+                            measure(deployment, operation, load, results);
                         }
                     }
                 }
             }
         } finally {
-            sites.forEach(Site::close);
+            deployments.forEach(Deployment::close);
         }
         Scratch.delete(directory);
-        var table = new Table(options.sites().stream().map(Site.Kind::toString).toList(), results);
+        var table = new Table(options.deployments().stream().map(Deployment.Kind::toString).toList(), results);
         for (var operation : options.operations()) {
             options.loads().forEach(load -> table.print(operation.name() + "/" + load.name()));
         }
     }
 
     /// Fills a cluster and loads it while its JVMs compile, which takes a minute on two cores.
-    private void settle(Site site, Duration time) throws InterruptedException {
-        var clients = at(site, Operation.Place.LEADER);
+    private void settle(Deployment deployment, Duration time) throws InterruptedException {
+        var clients = at(deployment, Operation.Place.LEADER);
         clients.ask("fill " + options.keys());
         warm(clients, "get@leader", "vt:64", time.dividedBy(5));
         warm(clients, "put@leader", "vt:64", time.minus(time.dividedBy(5)));
@@ -61,14 +61,14 @@ record ClusterRounds(Options options) {
                         .formatted(operation, load, options.keys(), time.toMillis() / 1e3));
     }
 
-    private void measure(Site site, Operation operation, Load load, List<Result> results)
+    private void measure(Deployment deployment, Operation operation, Load load, List<Result> results)
             throws InterruptedException {
         if (options.members() == 1 && operation.place() == Operation.Place.FOLLOWER) {
             return;
         }
         for (int tries = 1; ; tries++) {
             try {
-                results.add(measure(site, operation, load));
+                results.add(measure(deployment, operation, load));
                 System.out.println(results.getLast().line());
                 return;
             } catch (Child.Refused e) {
@@ -80,13 +80,13 @@ record ClusterRounds(Options options) {
         }
     }
 
-    private Result measure(Site site, Operation operation, Load load) throws InterruptedException {
-        var clients = at(site, operation.place());
+    private Result measure(Deployment deployment, Operation operation, Load load) throws InterruptedException {
+        var clients = at(deployment, operation.place());
         warm(clients, operation.name(), load.name(), options.warmup());
-        var before = site.cpu();
+        var before = deployment.cpu();
         var line = clients.ask("measure " + options.measured().toMillis() / 1e3);
-        var cpu = site.cpu().minus(before);
-        if (clients != at(site, operation.place())) {
+        var cpu = deployment.cpu().minus(before);
+        if (clients != at(deployment, operation.place())) {
             throw new Child.Refused("another leader after " + line);
         }
         var result = Result.parse(line).cpu(cpu);
@@ -97,7 +97,7 @@ record ClusterRounds(Options options) {
         };
     }
 
-    private static Child at(Site site, Operation.Place place) throws InterruptedException {
-        return Await.present("a " + place, () -> site.at(place));
+    private static Child at(Deployment deployment, Operation.Place place) throws InterruptedException {
+        return Await.present("a " + place, () -> deployment.at(place));
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// | `status` | a [MemberStatus] |
 /// | `transfer ID` | transfers leadership; answers with the start and end time |
 /// | `add ID ADDRESS` | adds a member |
-/// | `pulse WRITERS PAUSE_MILLIS` | starts a [Pulse] |
+/// | `background WRITERS PAUSE_MILLIS` | starts a [BackgroundWriters] |
 /// | `next MICROS` | the time of the first acknowledgement of a put begun after this time |
 /// | `silence FROM TO` | the longest gap between acknowledgements, in microseconds |
 /// | `lap` | the writers' statistics since the last lap |
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Embedded {
     private final Concord concord;
     private final AtomicInteger leaderChanges;
-    private @Nullable Pulse pulse;
+    private @Nullable BackgroundWriters background;
 
     private Embedded(Concord concord, AtomicInteger leaderChanges) {
         this.concord = concord;
@@ -68,33 +68,33 @@ final class Embedded {
                 concord.cluster().add(words.get(1), words.get(2));
                 yield "";
             }
-            case "pulse" -> {
-                pulse =
-                        new Pulse(
+            case "background" -> {
+                background =
+                        new BackgroundWriters(
                                 concord.store(),
                                 Integer.parseInt(words.get(1)),
                                 Duration.ofMillis(Long.parseLong(words.get(2))));
                 yield "";
             }
-            case "next" -> Long.toString(pulse().next(Long.parseLong(words.get(1))));
+            case "next" -> Long.toString(background().next(Long.parseLong(words.get(1))));
             case "silence" ->
                     Long.toString(
-                            pulse().silence(
+                            background().silence(
                                             Long.parseLong(words.get(1)),
                                             Long.parseLong(words.get(2))));
-            case "lap" -> pulse().lap();
+            case "lap" -> background().lap();
             case "still" -> {
-                pulse().stop();
+                background().stop();
                 yield "";
             }
             default -> throw new IllegalArgumentException(String.join(" ", words));
         };
     }
 
-    private Pulse pulse() {
-        if (pulse == null) {
+    private BackgroundWriters background() {
+        if (background == null) {
             throw new IllegalStateException("nobody writes");
         }
-        return pulse;
+        return background;
     }
 }

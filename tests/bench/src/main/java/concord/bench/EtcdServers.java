@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /// The `etcd` on the `PATH` with its default settings.
 ///
 /// @param ports two for each member: for clients and for peers
-record EtcdServers(Options options, List<Integer> ports) implements ServerSite.Servers {
+record EtcdServers(Options options, List<Integer> ports) implements ServerDeployment.Servers {
     EtcdServers(Options options) {
         this(options, Ports.free(2 * options.members()));
     }

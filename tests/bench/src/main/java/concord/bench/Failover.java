@@ -9,34 +9,34 @@ import java.util.Locale;
 /// Writers put through a surviving member and retry failures. A stall ends with the first
 /// acknowledgement of a put that began after the old leader was gone.
 record Failover(Options options) {
-    private static final String LIGHT = "pulse %d 5";
+    private static final String LIGHT = "background %d 5";
 
     void run() throws Exception {
         var directory = Scratch.directory(options, "failover");
-        try (var site = new ConcordSite(options, directory)) {
-            site.member(site.leader()).ask("fill " + options.keys());
-            kills(site);
-            transfers(site);
+        try (var deployment = new ConcordDeployment(options, directory)) {
+            deployment.member(deployment.leader()).ask("fill " + options.keys());
+            kills(deployment);
+            transfers(deployment);
         }
         Scratch.delete(directory);
     }
 
-    private void kills(ConcordSite site) throws InterruptedException {
+    private void kills(ConcordDeployment deployment) throws InterruptedException {
         var times = new ArrayList<Double>();
         var returns = new ArrayList<Double>();
         for (int i = 1; i <= options.times(); i++) {
-            var leader = site.leader();
-            var survivor = site.member(other(site, i, leader));
+            var leader = deployment.leader();
+            var survivor = deployment.member(other(deployment, i, leader));
             survivor.ask(LIGHT.formatted(options.writers()));
             Thread.sleep(options.warmup());
             long killed = Micros.now();
-            site.member(leader).kill();
+            deployment.member(leader).kill();
             long acknowledged = Long.parseLong(survivor.ask("next " + Micros.now()));
             times.add((acknowledged - killed) / 1e3);
-            var successor = site.leader();
+            var successor = deployment.leader();
             long started = Micros.now();
-            site.restart(leader);
-            site.awaitCaughtUp(leader);
+            deployment.restart(leader);
+            deployment.awaitCaughtUp(leader);
             returns.add((Micros.now() - started) / 1e3);
             survivor.ask("still");
             System.out.printf(
@@ -52,16 +52,16 @@ record Failover(Options options) {
         print("return", returns);
     }
 
-    private void transfers(ConcordSite site) throws InterruptedException {
+    private void transfers(ConcordDeployment deployment) throws InterruptedException {
         var times = new ArrayList<Double>();
         var silences = new ArrayList<Double>();
         for (int i = 1; i <= options.times(); i++) {
-            var leader = site.leader();
-            var next = other(site, i, leader);
-            var observer = site.member(other(site, i, leader, next));
+            var leader = deployment.leader();
+            var next = other(deployment, i, leader);
+            var observer = deployment.member(other(deployment, i, leader, next));
             observer.ask(LIGHT.formatted(options.writers()));
             Thread.sleep(options.warmup());
-            var called = site.member(leader).ask("transfer " + next).split(" ", -1);
+            var called = deployment.member(leader).ask("transfer " + next).split(" ", -1);
             long start = Long.parseLong(called[0]);
             long acknowledged = Long.parseLong(observer.ask("next " + called[1]));
             times.add((acknowledged - start) / 1e3);
@@ -76,7 +76,7 @@ record Failover(Options options) {
                     i,
                     leader,
                     next,
-                    site.leader(),
+                    deployment.leader(),
                     times.getLast(),
                     silences.getLast());
         }
@@ -85,8 +85,8 @@ record Failover(Options options) {
     }
 
     /// Picks a different member each turn.
-    private static String other(ConcordSite site, int turn, String... names) {
-        var others = site.others(names);
+    private static String other(ConcordDeployment deployment, int turn, String... names) {
+        var others = deployment.others(names);
         return others.get(turn % others.size());
     }
 

@@ -29,7 +29,7 @@ record Maintenance(Concord concord, Store store, int keys) {
 
     private void run(double seconds) throws InterruptedException {
         Window.pipeline(keys, i -> store.async().put(document(i)));
-        new Writing(store, WRITERS).until(after(seconds));
+        new TimedWriters(store, WRITERS).until(after(seconds));
         writeUntil("none", after(seconds));
         expire();
         var backup = writeDuring("backup", () -> concord.backups().create());
@@ -82,7 +82,7 @@ record Maintenance(Concord concord, Store store, int keys) {
 
     private void writeUntil(String work, BooleanSupplier done) throws InterruptedException {
         long start = System.nanoTime();
-        var writers = new Writing(store, WRITERS);
+        var writers = new TimedWriters(store, WRITERS);
         writers.until(done);
         System.out.printf(
                 "work=%s took_ms=%d %s%n",

@@ -81,8 +81,8 @@ record Options(Map<String, String> values) {
         return list("operations").stream().map(Operation::parse).toList();
     }
 
-    List<Site.Kind> sites() {
-        return list("targets").stream().map(Site.Kind::named).toList();
+    List<Deployment.Kind> deployments() {
+        return list("targets").stream().map(Deployment.Kind::named).toList();
     }
 
     int members() {

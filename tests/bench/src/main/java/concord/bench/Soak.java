@@ -10,8 +10,8 @@ record Soak(Options options) {
 
     void run() throws Exception {
         var directory = Scratch.directory(options, "soak");
-        try (var site = new ConcordSite(options, directory)) {
-            var clients = site.member(site.leader());
+        try (var deployment = new ConcordDeployment(options, directory)) {
+            var clients = deployment.member(deployment.leader());
             clients.ask("fill " + options.keys());
             clients.ask(
                     "warm put@leader %s %d %d"
@@ -19,14 +19,14 @@ record Soak(Options options) {
                                     options.loads().getFirst().name(),
                                     options.keys(),
                                     options.warmup().toSeconds()));
-            var before = site.statuses();
+            var before = deployment.statuses();
             long end = System.nanoTime() + options.minutes().toNanos();
             while (System.nanoTime() < end) {
                 long left = Math.min(SLICE.toMillis(), (end - System.nanoTime()) / 1_000_000 + 1);
                 System.out.println(Result.parse(clients.ask("measure " + left / 1e3)).line());
             }
             System.out.println("read back: " + clients.ask("verify"));
-            var after = site.statuses();
+            var after = deployment.statuses();
             long terms = after.getFirst().term() - before.getFirst().term();
             int heard = changes(after) - changes(before);
             System.out.printf(

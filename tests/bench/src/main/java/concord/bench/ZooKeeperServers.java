@@ -13,7 +13,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 /// ZooKeeper with the timing of its sample configuration, and an fsync before each acknowledgement.
 ///
 /// @param ports three for each member: for clients, for the quorum and for elections
-record ZooKeeperServers(Options options, List<Integer> ports) implements ServerSite.Servers {
+record ZooKeeperServers(Options options, List<Integer> ports) implements ServerDeployment.Servers {
     ZooKeeperServers(Options options) {
         this(options, Ports.free(3 * options.members()));
     }

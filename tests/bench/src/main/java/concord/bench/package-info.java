@@ -5,6 +5,6 @@
 /// back. A store to measure is a [Target] with a constant in [Peer].
 ///
 /// `tests/bench/run cluster` and the other cluster commands run a coordinator ([ClusterRounds],
-/// [Failover], [Soak], [Join]) on a [Site]. Each JVM of the cluster runs a [Worker], and the
+/// [Failover], [Soak], [Join]) on a [Deployment]. Each JVM of the cluster runs a [Worker], and the
 /// coordinator sends it commands through a [Child].
 package concord.bench;

@@ -90,7 +90,7 @@ public final class RecoverCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         try (Log _ = Log.open(settings, terminal.err())) {
-            refuseStrangers(settings.get(Settings.DATA_DIR));
+            requireOwner(settings.get(Settings.DATA_DIR));
             Recovery recovery = Concord.recover(settings, lost);
             answer.tell(text(settings, recovery), json -> write(json, settings, recovery));
             return ExitCode.OK;
@@ -103,9 +103,9 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     /// Refuses to run as another user, whose files the data's owner could not open.
-    private static void refuseStrangers(Path data) {
+    private static void requireOwner(Path data) {
         try {
-            Optional<String> owner = DataOwner.stranger(data);
+            Optional<String> owner = DataOwner.otherOwner(data);
             if (owner.isPresent()) {
                 throw new ConcordException.ConditionFailed(
                         """

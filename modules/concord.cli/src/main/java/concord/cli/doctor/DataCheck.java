@@ -71,17 +71,17 @@ record DataCheck(
         if (closed.isPresent()) {
             return Finding.failed(CHECK, closed.get().fault(), closed.get().advice());
         }
-        Optional<String> stranger = DataOwner.stranger(data);
-        return stranger.isPresent()
+        Optional<String> owner = DataOwner.otherOwner(data);
+        return owner.isPresent()
                 ? Finding.warning(
                         CHECK,
                         data
                                 + " belongs to "
-                                + stranger.get()
+                                + owner.get()
                                 + ", but the current user is "
                                 + user,
                         "start the member as "
-                                + stranger.get()
+                                + owner.get()
                                 + ", who could not read files created by "
                                 + user)
                 : Finding.ok(CHECK, data + " is writable");

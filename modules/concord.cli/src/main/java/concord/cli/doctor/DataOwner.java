@@ -17,9 +17,9 @@ public final class DataOwner {
 
     /// Returns the data's owner if it differs from the current user. Returns empty if there is no
     /// data or the current user is unknown.
-    public static Optional<String> stranger(Path data) throws IOException {
+    public static Optional<String> otherOwner(Path data) throws IOException {
         Path self = Path.of("/proc/self");
-        return Files.exists(self) ? stranger(data, Files.getOwner(self)) : Optional.empty();
+        return Files.exists(self) ? otherOwner(data, Files.getOwner(self)) : Optional.empty();
     }
 
     /// Data that this process cannot access.
@@ -58,7 +58,7 @@ public final class DataOwner {
 
     /// Returns the data's owner if it is not `self`. A member's file is better evidence than the
     /// directory, which may be a volume created by another user.
-    static Optional<String> stranger(Path data, UserPrincipal self) throws IOException {
+    static Optional<String> otherOwner(Path data, UserPrincipal self) throws IOException {
         Path format = data.resolve("format");
         Path told = Files.exists(format) ? format : data;
         if (!Files.exists(told)) {

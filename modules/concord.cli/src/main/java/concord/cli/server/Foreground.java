@@ -81,7 +81,7 @@ public final class Foreground {
                         throw new ConcordException.OpenFailed(
                                 closed.fault() + ": " + closed.advice());
                     });
-            DataOwner.stranger(data)
+            DataOwner.otherOwner(data)
                     .ifPresent(owner ->
                             LOG.log(
                                     System.Logger.Level.WARNING,

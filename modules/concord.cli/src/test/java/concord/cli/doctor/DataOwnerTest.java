@@ -23,18 +23,18 @@ class DataOwnerTest {
 
     @Test
     void ownDataHasNoOtherOwner() throws IOException {
-        assertEquals(Optional.empty(), DataOwner.stranger(directory));
+        assertEquals(Optional.empty(), DataOwner.otherOwner(directory));
         Files.createFile(directory.resolve("format"));
-        assertEquals(Optional.empty(), DataOwner.stranger(directory));
+        assertEquals(Optional.empty(), DataOwner.otherOwner(directory));
     }
 
     @Test
     void dataOfAnotherUserNameHim() throws IOException {
         String owner = Files.getOwner(directory).getName();
 
-        assertEquals(Optional.of(owner), DataOwner.stranger(directory, somebodyElse()));
+        assertEquals(Optional.of(owner), DataOwner.otherOwner(directory, somebodyElse()));
         Files.createFile(directory.resolve("format"));
-        assertEquals(Optional.of(owner), DataOwner.stranger(directory, somebodyElse()));
+        assertEquals(Optional.of(owner), DataOwner.otherOwner(directory, somebodyElse()));
     }
 
     @Test
@@ -51,6 +51,6 @@ class DataOwnerTest {
 
     @Test
     void aMissingDirectoryHasNoOwner() throws IOException {
-        assertEquals(Optional.empty(), DataOwner.stranger(directory.resolve("absent")));
+        assertEquals(Optional.empty(), DataOwner.otherOwner(directory.resolve("absent")));
     }
 }

@@ -100,7 +100,7 @@ public final class LocalMember implements AutoCloseable {
         this.context = Context.of(settings);
         FullStoreLog full = new FullStoreLog(this::memory, System.getLogger("concord"));
         machine.onApplied(full::applied);
-        Calls calls = new Calls(engine, machine, settings).telling(full::refused);
+        Calls calls = new Calls(engine, machine, settings).onOverload(full::refused);
         LocalBackups backups =
                 new LocalBackups(
                         calls,

@@ -50,7 +50,7 @@ public record Calls(
     }
 
     /// A copy with a listener for writes that are refused as overloaded.
-    public Calls telling(IntConsumer listener) {
+    public Calls onOverload(IntConsumer listener) {
         return new Calls(engine, limits, timer, growth, listener);
     }
 

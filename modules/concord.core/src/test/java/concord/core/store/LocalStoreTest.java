@@ -46,7 +46,7 @@ class LocalStoreTest {
     private static final String UNCHANGED = "nothing was changed";
 
     private final StoreMachine machine = new StoreMachine();
-    private final PlayedEngine engine = new PlayedEngine();
+    private final ScriptedEngine engine = new ScriptedEngine();
     private final Store store = store(Settings.defaults());
     private final Store impatient = store.timeout(SHORT);
 

@@ -89,37 +89,37 @@ class GroupCommitterTest {
             }
             line.add(batch);
         });
-        assertThrows(StackOverflowError.class, () -> fragile.propose(new Words("a"), 0));
+        assertThrows(StackOverflowError.class, () -> fragile.propose(new TextProposal("a"), 0));
         broken[0] = false;
         String full = "x".repeat(GroupCommitter.BATCH_BYTES);
-        fragile.propose(new Words(full), 0);
-        fragile.propose(new Words(full), 0);
+        fragile.propose(new TextProposal(full), 0);
+        fragile.propose(new TextProposal(full), 0);
         assertEquals(1, line.size());
     }
 
     @Test
     void withoutRoomAProposalIsRefusedAndNothingIsKeptOfIt() {
         GroupCommitter small = committer(100);
-        small.propose(new Words("x".repeat(60)), 0);
+        small.propose(new TextProposal("x".repeat(60)), 0);
         var refused =
                 assertThrows(
                         ConcordException.Overloaded.class,
-                        () -> small.propose(new Words("y".repeat(60)), 0));
+                        () -> small.propose(new TextProposal("y".repeat(60)), 0));
         assertTrue(String.valueOf(refused.getMessage()).contains("limits.pending-max-bytes"));
         small.applied(line.getFirst());
-        small.propose(new Words("z".repeat(60)), 0);
+        small.propose(new TextProposal("z".repeat(60)), 0);
         assertEquals(List.of("x".repeat(60), "z".repeat(60)), contents());
     }
 
     @Test
     void withoutRoomAPatientProposalWaitsForIt() {
         GroupCommitter small = committer(100);
-        small.propose(new Words("x".repeat(60)), 0);
+        small.propose(new TextProposal("x".repeat(60)), 0);
         Thread patient =
                 Thread.ofVirtual()
                         .start(() ->
                                 small.propose(
-                                        new Words("y".repeat(60)), TimeUnit.SECONDS.toNanos(20)));
+                                        new TextProposal("y".repeat(60)), TimeUnit.SECONDS.toNanos(20)));
         Durable.await(() -> patient.getState() == Thread.State.TIMED_WAITING);
         small.applied(line.getFirst());
         Durable.await(() -> line.size() == 2);
@@ -128,14 +128,14 @@ class GroupCommitterTest {
     @Test
     void aProposalLargerThanTheLimitIsAcceptedAlone() {
         GroupCommitter small = committer(100);
-        small.propose(new Words("x".repeat(1000)), 0);
+        small.propose(new TextProposal("x".repeat(1000)), 0);
         assertEquals(1, line.size());
     }
 
     @Test
     void anExpiredProposalFailsEvenIfTheQueueNeverMoves() {
-        Words inFlight = propose("a");
-        Words waiting = propose("b");
+        TextProposal inFlight = propose("a");
+        TextProposal waiting = propose("b");
         committer.expire(System.nanoTime() + Duration.ofSeconds(1).toNanos(), "there is no leader");
         assertTrue(inFlight.isDone() == false && waiting.isDone() == false);
         committer.expire(
@@ -148,8 +148,8 @@ class GroupCommitterTest {
 
     @Test
     void afterAStopNothingIsAcceptedAndWhatHadGoneOutHasAnUnknownOutcome() {
-        Words inFlight = propose("a");
-        Words waiting = propose("b");
+        TextProposal inFlight = propose("a");
+        TextProposal waiting = propose("b");
         committer.stop("the disk is gone");
         assertTrue(inFlight.failureMessage().contains("may or may not"), inFlight.failureMessage());
         assertTrue(
@@ -195,13 +195,13 @@ class GroupCommitterTest {
         pause(Admission.Guard.HEAP, Admission.Refused.GROWTH);
         var refused = assertThrows(ConcordException.Overloaded.class, () -> propose("put"));
         assertEquals("HEAP is short", refused.getMessage());
-        committer.propose(Words.removing("delete"), 0);
+        committer.propose(TextProposal.removing("delete"), 0);
         assertEquals(List.of("delete"), contents());
 
         pause(Admission.Guard.HEAP, Admission.Refused.ALL);
         assertThrows(
                 ConcordException.Overloaded.class,
-                () -> committer.propose(Words.removing("delete"), 0));
+                () -> committer.propose(TextProposal.removing("delete"), 0));
     }
 
     @Test
@@ -222,8 +222,8 @@ class GroupCommitterTest {
                 .pause(guard, refused, () -> new ConcordException.Overloaded(guard + " is short"));
     }
 
-    private Words propose(String text) {
-        Words words = new Words(text);
+    private TextProposal propose(String text) {
+        TextProposal words = new TextProposal(text);
         committer.propose(words, 0);
         return words;
     }
@@ -236,22 +236,22 @@ class GroupCommitterTest {
     }
 
     /// A text proposal with a timeout of ten seconds.
-    private static final class Words implements Proposal {
+    private static final class TextProposal implements Proposal {
         private final byte[] text;
         private final boolean addsData;
         private final CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
 
-        Words(String text) {
+        TextProposal(String text) {
             this(text, true);
         }
 
-        private Words(String text, boolean addsData) {
+        private TextProposal(String text, boolean addsData) {
             this.text = text.getBytes(StandardCharsets.US_ASCII);
             this.addsData = addsData;
         }
 
-        static Words removing(String text) {
-            return new Words(text, false);
+        static TextProposal removing(String text) {
+            return new TextProposal(text, false);
         }
 
         @Override

@@ -32,8 +32,8 @@ class ResendTest {
         committer.connect(line::add);
     }
 
-    private Words propose(String text) {
-        Words words = new Words(text);
+    private TextProposal propose(String text) {
+        TextProposal words = new TextProposal(text);
         committer.propose(words, 0);
         return words;
     }
@@ -64,7 +64,7 @@ class ResendTest {
         wide.connect(line::add);
         String large = "x".repeat(InFlightBatches.WINDOW_BYTES / 2);
         for (int i = 0; i < 3; i++) {
-            wide.propose(new Words(large), 0);
+            wide.propose(new TextProposal(large), 0);
         }
         assertEquals(2, line.size());
         wide.applied(line.getFirst());
@@ -73,7 +73,7 @@ class ResendTest {
 
     @Test
     void anAppliedBatchIsNotResent() {
-        Words a = propose("a");
+        TextProposal a = propose("a");
         propose(FULL);
         committer.applied(line.getFirst());
         assertTrue(a.answer.isDone());
@@ -106,8 +106,8 @@ class ResendTest {
 
     @Test
     void aBatchOvertakenByASnapshotTookEffectAndItsAnswerIsLost() {
-        Words a = propose("a");
-        Words b = propose(FULL);
+        TextProposal a = propose("a");
+        TextProposal b = propose(FULL);
         committer.overtaken(new Origin(NODE, SESSION, 1));
         assertTrue(a.failure().contains("took effect"), a.failure());
         assertFalse(b.answer.isDone());
@@ -154,8 +154,8 @@ class ResendTest {
         List<Runnable> held = new ArrayList<>();
         GroupCommitter slow = new GroupCommitter(held::add, NODE, SESSION, 4 << 20, _ -> {});
         slow.connect(line::add);
-        slow.propose(new Words("a"), 0);
-        slow.propose(new Words(FULL), 0);
+        slow.propose(new TextProposal("a"), 0);
+        slow.propose(new TextProposal(FULL), 0);
         slow.applied(line.getFirst());
         slow.disconnect();
         slow.beginSession(99);
@@ -165,9 +165,9 @@ class ResendTest {
 
     @Test
     void anUnsentProposalCanBeWithdrawn() {
-        Words a = propose("a");
-        Words b = propose("b");
-        Words c = propose("c");
+        TextProposal a = propose("a");
+        TextProposal b = propose("b");
+        TextProposal c = propose("c");
         assertFalse(committer.withdraw(a), "it is on its way");
         assertTrue(committer.withdraw(b));
         committer.applied(line.getFirst());
@@ -183,11 +183,11 @@ class ResendTest {
     @Test
     void withoutALineAProposalWaitsAndItsEndSaysThatNothingWasWritten() {
         committer.disconnect();
-        Words late = propose("late");
+        TextProposal late = propose("late");
         committer.expire(
                 System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertEquals("there is no leader, for 10000 ms; nothing was written", late.failure());
-        Words inTime = propose("in time");
+        TextProposal inTime = propose("in time");
         reconnect();
         assertEquals(List.of(inTime), line.getFirst().proposals());
     }
@@ -196,11 +196,11 @@ class ResendTest {
     @Test
     void expiredProposalsAreRemovedInOnePassAndTheRestIsEncodedOnceMore() {
         committer.disconnect();
-        List<Words> late = new ArrayList<>();
-        List<Words> patient = new ArrayList<>();
+        List<TextProposal> late = new ArrayList<>();
+        List<TextProposal> patient = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             late.add(propose("late"));
-            Words other = new Words("patient", Duration.ofHours(1));
+            TextProposal other = new TextProposal("patient", Duration.ofHours(1));
             committer.propose(other, 0);
             patient.add(other);
         }
@@ -218,10 +218,10 @@ class ResendTest {
     @Test
     void anExpiredProposalFreesItsRoom() {
         GroupCommitter small = new GroupCommitter(Runnable::run, NODE, SESSION, 100, _ -> {});
-        Words late = new Words("x".repeat(60));
+        TextProposal late = new TextProposal("x".repeat(60));
         small.propose(late, 0);
         small.expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
-        Words next = new Words("y".repeat(60));
+        TextProposal next = new TextProposal("y".repeat(60));
         small.propose(next, 0);
         small.connect(line::add);
         assertEquals(List.of(next), line.getFirst().proposals());
@@ -229,17 +229,17 @@ class ResendTest {
     }
 
     /// A text proposal with a default timeout of ten seconds.
-    private static final class Words implements Proposal {
+    private static final class TextProposal implements Proposal {
         private final byte[] text;
         private final Duration life;
         private final CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
         private int written;
 
-        Words(String text) {
+        TextProposal(String text) {
             this(text, Duration.ofSeconds(10));
         }
 
-        Words(String text, Duration life) {
+        TextProposal(String text, Duration life) {
             this.text = text.getBytes(StandardCharsets.US_ASCII);
             this.life = life;
         }

@@ -149,13 +149,13 @@ final class OperationMetrics implements OperationObserver {
                         index(call.kind())
                                 + call.consistency().map(OperationMetrics::index).orElse(NO_LEVEL)];
         return call.kind() == OperationKind.AUTH_LOGIN && call.token().isEmpty()
-                ? end -> endedForStranger(of, end)
+                ? end -> endedUnauthenticated(of, end)
                 : of;
     }
 
     /// Records an unauthenticated call. Rate-limited callers with a valid token are not counted
     /// here.
-    private void endedForStranger(Series logins, OperationEnd end) {
+    private void endedUnauthenticated(Series logins, OperationEnd end) {
         logins.ended(end);
         if (end.failure().equals(Optional.of(ErrorCode.OVERLOADED))) {
             slowed.increment();

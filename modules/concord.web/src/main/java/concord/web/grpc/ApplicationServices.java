@@ -16,13 +16,13 @@ final class ApplicationServices {
     private ApplicationServices() {}
 
     static List<HelidonService> of(Concord concord, Iterable<GrpcServiceProvider> providers) {
-        Members members = new Members(concord);
+        CallResolver resolver = new CallResolver(concord);
         List<HelidonService> services = new ArrayList<>();
         for (GrpcServiceProvider provider : providers) {
             services.add(
                     HelidonService.guarded(
                             provider.create(concord, ApplicationServices::caller),
-                            call -> Context.ROOT.withValue(CALLER, members.access(call))));
+                            call -> Context.ROOT.withValue(CALLER, resolver.access(call))));
         }
         return services;
     }

@@ -34,10 +34,10 @@ import java.util.List;
 /// The gRPC service for tokens and roles.
 final class AuthService {
 
-    private final Members members;
+    private final CallResolver resolver;
 
-    AuthService(Members members) {
-        this.members = members;
+    AuthService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -53,7 +53,7 @@ final class AuthService {
     }
 
     private CreateTokenResponse createToken(Call call, CreateTokenRequest request) {
-        Tokens tokens = members.access(call).tokens();
+        Tokens tokens = resolver.access(call).tokens();
         List<String> roles = request.getRolesList();
         IssuedToken issued =
                 request.hasTtlMillis()
@@ -68,7 +68,7 @@ final class AuthService {
 
     private ListTokensResponse listTokens(Call call, ListTokensRequest request) {
         var response = ListTokensResponse.newBuilder();
-        members.access(call)
+        resolver.access(call)
                 .tokens()
                 .list()
                 .forEach(each -> response.addTokens(Access.message(each)));
@@ -77,23 +77,23 @@ final class AuthService {
 
     private GetTokenResponse getToken(Call call, GetTokenRequest request) {
         String id = Secrets.id(request.getId());
-        Token token = members.access(call).tokens().get(id).orElseThrow(() -> absent("token", id));
+        Token token = resolver.access(call).tokens().get(id).orElseThrow(() -> absent("token", id));
         return GetTokenResponse.newBuilder().setToken(Access.message(token)).build();
     }
 
     private RevokeTokenResponse revokeToken(Call call, RevokeTokenRequest request) {
-        boolean revoked = members.access(call).tokens().revoke(request.getId());
+        boolean revoked = resolver.access(call).tokens().revoke(request.getId());
         return RevokeTokenResponse.newBuilder().setRevoked(revoked).build();
     }
 
     private PutRoleResponse putRole(Call call, PutRoleRequest request) {
-        members.access(call).roles().put(Access.requiredRole(request.getRole()));
+        resolver.access(call).roles().put(Access.requiredRole(request.getRole()));
         return PutRoleResponse.getDefaultInstance();
     }
 
     private ListRolesResponse listRoles(Call call, ListRolesRequest request) {
         var response = ListRolesResponse.newBuilder();
-        members.access(call)
+        resolver.access(call)
                 .roles()
                 .list()
                 .forEach(each -> response.addRoles(Access.message(each)));
@@ -103,12 +103,12 @@ final class AuthService {
     private GetRoleResponse getRole(Call call, GetRoleRequest request) {
         String name = request.getName();
         AccessRole role =
-                members.access(call).roles().get(name).orElseThrow(() -> absent("role", name));
+                resolver.access(call).roles().get(name).orElseThrow(() -> absent("role", name));
         return GetRoleResponse.newBuilder().setRole(Access.message(role)).build();
     }
 
     private DropRoleResponse dropRole(Call call, DropRoleRequest request) {
-        boolean dropped = members.access(call).roles().drop(request.getName());
+        boolean dropped = resolver.access(call).roles().drop(request.getName());
         return DropRoleResponse.newBuilder().setDropped(dropped).build();
     }
 

@@ -36,13 +36,13 @@ final class BackupService {
 
     private static final int PIECE_BYTES = 64 << 10;
 
-    private final Members members;
+    private final CallResolver resolver;
 
     /// The uploads in progress.
     private final Map<Call, Upload<?>> uploads = new ConcurrentHashMap<>();
 
-    BackupService(Members members) {
-        this.members = members;
+    BackupService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -59,7 +59,7 @@ final class BackupService {
     }
 
     private Backups backups(Call call) {
-        return members.access(call).backups();
+        return resolver.access(call).backups();
     }
 
     private void create(

@@ -6,6 +6,7 @@ import concord.core.Member;
 import concord.core.auth.Access;
 import concord.proto.v1.AddMemberRequest;
 import concord.proto.v1.AddMemberResponse;
+import concord.proto.Members;
 import concord.proto.v1.ClusterGrpc;
 import concord.proto.v1.MembersRequest;
 import concord.proto.v1.MembersResponse;
@@ -22,10 +23,10 @@ import java.util.List;
 /// The gRPC service for cluster membership and leadership.
 final class ClusterService {
 
-    private final Members members;
+    private final CallResolver resolver;
 
-    ClusterService(Members members) {
-        this.members = members;
+    ClusterService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -38,23 +39,23 @@ final class ClusterService {
     }
 
     private StatusResponse status(Call call, StatusRequest request) {
-        Access access = members.access(call);
-        return concord.proto.Members.message(access.status(), access.store().now());
+        Access access = resolver.access(call);
+        return Members.message(access.status(), access.store().now());
     }
 
     private MembersResponse members(Call call, MembersRequest request) {
-        Cluster cluster = members.cluster(call);
+        Cluster cluster = resolver.cluster(call);
         List<Member> all = cluster.members();
         var response =
                 MembersResponse.newBuilder()
                         .setClusterName(cluster.identity().name())
                         .setClusterId(cluster.identity().id());
-        all.forEach(member -> response.addMembers(concord.proto.Members.message(member)));
+        all.forEach(member -> response.addMembers(Members.message(member)));
         return response.build();
     }
 
     private AddMemberResponse add(Call call, AddMemberRequest request) {
-        var cluster = members.cluster(call);
+        var cluster = resolver.cluster(call);
         String id = given(request.getId(), "id");
         String address = given(request.getAddress(), "address");
         boolean replaces = !request.getReplaces().isEmpty();
@@ -67,12 +68,12 @@ final class ClusterService {
     }
 
     private RemoveMemberResponse remove(Call call, RemoveMemberRequest request) {
-        members.cluster(call).remove(given(request.getId(), "id"));
+        resolver.cluster(call).remove(given(request.getId(), "id"));
         return RemoveMemberResponse.getDefaultInstance();
     }
 
     private TransferResponse transfer(Call call, TransferRequest request) {
-        members.cluster(call).transfer(given(request.getId(), "id"));
+        resolver.cluster(call).transfer(given(request.getId(), "id"));
         return TransferResponse.getDefaultInstance();
     }
 

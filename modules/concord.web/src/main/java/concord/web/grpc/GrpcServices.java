@@ -64,17 +64,17 @@ public final class GrpcServices {
             int watchesMax,
             Iterable<GrpcServiceProvider> providers) {
         CompletableFuture<?> helidon = MethodTable.preload();
-        Members members = new Members(concord);
+        CallResolver resolver = new CallResolver(concord);
         List<Method<?, ?>> direct =
                 Stream.of(
-                                new KvService(members).methods(),
-                                new QueryService(members).methods(),
-                                new IndexService(members).methods(),
-                                new WatchService(members, quiet, watchesMax).methods(),
-                                new LeaseService(members).methods(),
-                                new ClusterService(members).methods(),
-                                new AuthService(members).methods(),
-                                new BackupService(members).methods())
+                                new KvService(resolver).methods(),
+                                new QueryService(resolver).methods(),
+                                new IndexService(resolver).methods(),
+                                new WatchService(resolver, quiet, watchesMax).methods(),
+                                new LeaseService(resolver).methods(),
+                                new ClusterService(resolver).methods(),
+                                new AuthService(resolver).methods(),
+                                new BackupService(resolver).methods())
                         .flatMap(List::stream)
                         .toList();
         var table = new CompletableFuture<MethodTable>(); // describes the services that are in it

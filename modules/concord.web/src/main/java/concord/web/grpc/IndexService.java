@@ -26,10 +26,10 @@ import java.util.function.Consumer;
 /// The gRPC service for secondary indexes.
 final class IndexService {
 
-    private final Members members;
+    private final CallResolver resolver;
 
-    IndexService(Members members) {
-        this.members = members;
+    IndexService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -43,7 +43,7 @@ final class IndexService {
 
     private CreateIndexResponse create(Call call, CreateIndexRequest request) {
         IndexDefinition index = request.getIndex();
-        members.store(call)
+        resolver.store(call)
                 .indexes()
                 .create(new Index(index.getName(), index.getPointer(), index.getUnique()));
         return CreateIndexResponse.getDefaultInstance();
@@ -51,7 +51,7 @@ final class IndexService {
 
     private ListIndexesResponse list(Call call, ListIndexesRequest request) {
         var response = ListIndexesResponse.newBuilder();
-        for (Index index : members.store(call, request.getConsistency()).indexes().list()) {
+        for (Index index : resolver.store(call, request.getConsistency()).indexes().list()) {
             response.addIndexes(
                     IndexDefinition.newBuilder()
                             .setName(index.name())
@@ -62,7 +62,7 @@ final class IndexService {
     }
 
     private DropIndexResponse drop(Call call, DropIndexRequest request) {
-        boolean dropped = members.store(call).indexes().drop(request.getName());
+        boolean dropped = resolver.store(call).indexes().drop(request.getName());
         return DropIndexResponse.newBuilder().setDropped(dropped).build();
     }
 
@@ -77,7 +77,7 @@ final class IndexService {
         }
         Value from = from(request);
         Value to = request.hasRange() ? Value.json(request.getRange().getTo()) : from;
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         long revision = request.hasRevision() ? request.getRevision() : newest(store);
         // Reading the latest revision has already passed the read barrier.
         Store waited = request.hasRevision() ? store : store.reading(Consistency.EVENTUAL);

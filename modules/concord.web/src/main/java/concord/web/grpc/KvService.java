@@ -51,10 +51,10 @@ import java.util.function.Consumer;
 /// Keys and their values.
 final class KvService {
 
-    private final Members members;
+    private final CallResolver resolver;
 
-    KvService(Members members) {
-        this.members = members;
+    KvService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -75,7 +75,7 @@ final class KvService {
 
     private GetResponse get(Call call, GetRequest request) {
         Key key = Entries.key(request.getKey());
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         Optional<Entry> entry =
                 call.read(
                         () ->
@@ -95,7 +95,7 @@ final class KvService {
     }
 
     private PutResponse put(Call call, PutRequest request) {
-        Written written = members.store(call).put(Operations.put(request));
+        Written written = resolver.store(call).put(Operations.put(request));
         requireDone(written.outcome(), written.revision());
         var response = PutResponse.newBuilder().setRevision(written.revision());
         written.previous().ifPresent(it -> response.setPrevious(previous(call, it)));
@@ -103,7 +103,7 @@ final class KvService {
     }
 
     private DeleteResponse delete(Call call, DeleteRequest request) {
-        Deleted deleted = members.store(call).delete(Operations.delete(request));
+        Deleted deleted = resolver.store(call).delete(Operations.delete(request));
         if (request.hasCondition() || deleted.outcome() == Outcome.CONDITION_FAILED) {
             requireDone(deleted.outcome(), deleted.revision());
         }
@@ -121,7 +121,7 @@ final class KvService {
     }
 
     private TouchResponse touch(Call call, TouchRequest request) {
-        Touched touched = members.store(call).touch(Operations.touch(request));
+        Touched touched = resolver.store(call).touch(Operations.touch(request));
         requireDone(touched.outcome(), touched.revision());
         return TouchResponse.newBuilder().setRevision(touched.revision()).build();
     }
@@ -146,7 +146,7 @@ final class KvService {
     private BatchPutResponse batchPut(Call call, BatchPutRequest request) {
         var puts = request.getPutsList().stream().map(Operations::put).toList();
         var response = BatchPutResponse.newBuilder();
-        for (Result result : members.store(call).bulk(puts)) {
+        for (Result result : resolver.store(call).bulk(puts)) {
             response.addResults(Operations.message((Written) result));
         }
         return response.build();
@@ -155,7 +155,7 @@ final class KvService {
     private BatchGetResponse batchGet(Call call, BatchGetRequest request) {
         List<Key> keys = request.getKeysList().stream().map(Entries::key).toList();
         var response = BatchGetResponse.newBuilder();
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         var found =
                 call.read(
                         () -> store.getAll(keys).values(),
@@ -167,7 +167,7 @@ final class KvService {
     private BatchDeleteResponse batchDelete(Call call, BatchDeleteRequest request) {
         var deletes = request.getDeletesList().stream().map(Operations::delete).toList();
         var response = BatchDeleteResponse.newBuilder();
-        for (Result result : members.store(call).bulk(deletes)) {
+        for (Result result : resolver.store(call).bulk(deletes)) {
             response.addResults(Operations.message((Deleted) result));
         }
         return response.build();
@@ -176,7 +176,7 @@ final class KvService {
     private BatchTouchResponse batchTouch(Call call, BatchTouchRequest request) {
         var touches = request.getTouchesList().stream().map(Operations::touch).toList();
         var response = BatchTouchResponse.newBuilder();
-        for (Result result : members.store(call).bulk(touches)) {
+        for (Result result : resolver.store(call).bulk(touches)) {
             response.addResults(Operations.message((Touched) result));
         }
         return response.build();
@@ -184,7 +184,7 @@ final class KvService {
 
     private TxnResponse txn(Call call, TxnRequest request) {
         Txn txn = Transactions.txn(request);
-        Store store = members.store(call);
+        Store store = resolver.store(call);
         TxnResult result;
         if (txn.onlyReads()) {
             result = call.read(() -> store.txn(txn), TxnResult::bytes);
@@ -197,7 +197,7 @@ final class KvService {
 
     private void range(Call call, RangeRequest request, Consumer<RangeResponse> answers) {
         Range range = Ranges.range(request);
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         Pages pages = new Pages(store, range);
         EntryBatcher parts =
                 new EntryBatcher(
@@ -222,12 +222,12 @@ final class KvService {
     }
 
     private CountResponse count(Call call, RangeRequest request) {
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         return CountResponse.newBuilder().setCount(store.count(Ranges.range(request))).build();
     }
 
     private CompactResponse compact(Call call, CompactRequest request) {
-        long oldest = members.store(call).compact(request.getRevision());
+        long oldest = resolver.store(call).compact(request.getRevision());
         return CompactResponse.newBuilder().setOldestRevision(oldest).build();
     }
 }

@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 /// The gRPC service for leases.
 final class LeaseService {
 
-    private final Members members;
+    private final CallResolver resolver;
 
-    LeaseService(Members members) {
-        this.members = members;
+    LeaseService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -45,7 +45,7 @@ final class LeaseService {
     }
 
     private GrantResponse grant(Call call, GrantRequest request) {
-        Store store = members.store(call);
+        Store store = resolver.store(call);
         Duration ttl = Duration.ofMillis(request.getTtlMillis());
         Lease lease =
                 request.getId() == 0
@@ -57,7 +57,7 @@ final class LeaseService {
     /// Renews a lease. A missing lease does not fail the stream, which may be renewing others.
     private void keepAlive(
             Call call, KeepAliveRequest request, Consumer<KeepAliveResponse> answers) {
-        Store store = members.store(call);
+        Store store = resolver.store(call);
         var response = KeepAliveResponse.newBuilder().setId(request.getId());
         try {
             Lease lease = store.leases().keepAlive(request.getId());
@@ -69,12 +69,12 @@ final class LeaseService {
     }
 
     private RevokeResponse revoke(Call call, RevokeRequest request) {
-        members.store(call).leases().revoke(request.getId());
+        resolver.store(call).leases().revoke(request.getId());
         return RevokeResponse.getDefaultInstance();
     }
 
     private InfoResponse info(Call call, InfoRequest request) {
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         Lease lease =
                 store.leases()
                         .get(request.getId())
@@ -89,7 +89,7 @@ final class LeaseService {
     }
 
     private ListLeasesResponse list(Call call, ListLeasesRequest request) {
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         Instant now = store.now();
         var response = ListLeasesResponse.newBuilder();
         store.leases().list().forEach(lease -> response.addLeases(Leases.message(lease, now)));

@@ -30,10 +30,10 @@ final class QueryService {
     /// The most entries fetched at once; further entries are streamed.
     private static final int LARGEST_PAGE = 10_000;
 
-    private final Members members;
+    private final CallResolver resolver;
 
-    QueryService(Members members) {
-        this.members = members;
+    QueryService(CallResolver resolver) {
+        this.resolver = resolver;
     }
 
     List<Method<?, ?>> methods() {
@@ -49,7 +49,7 @@ final class QueryService {
     private void find(Call call, QueryRequest request, Consumer<QueryResponse> answers) {
         Query query = Ranges.query(request);
         int limit = query.limit().orElse(Integer.MAX_VALUE);
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         Page page = store.query(query.limit(limit <= LARGEST_PAGE ? limit : Range.PAGE_ENTRIES));
         long revision = page.revision();
         EntryBatcher parts =
@@ -90,17 +90,17 @@ final class QueryService {
     }
 
     private CountResponse count(Call call, QueryRequest request) {
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         return CountResponse.newBuilder().setCount(store.count(Ranges.query(request))).build();
     }
 
     private DeleteWhereResponse delete(Call call, QueryRequest request) {
-        long deleted = members.store(call).deleteWhere(Ranges.query(request));
+        long deleted = resolver.store(call).deleteWhere(Ranges.query(request));
         return DeleteWhereResponse.newBuilder().setDeleted(deleted).build();
     }
 
     private ExplainResponse explain(Call call, QueryRequest request) {
-        Plan plan = members.store(call, request.getConsistency()).explain(Ranges.query(request));
+        Plan plan = resolver.store(call, request.getConsistency()).explain(Ranges.query(request));
         var range = KeyRange.newBuilder().setToInclusive(plan.range().toInclusive());
         plan.range().from().ifPresent(key -> range.setFrom(Entries.bytes(key)));
         plan.range().to().ifPresent(key -> range.setTo(Entries.bytes(key)));

@@ -30,15 +30,15 @@ final class WatchService {
 
     private static final int ENOUGH_BYTES = 64 << 10;
 
-    private final Members members;
+    private final CallResolver resolver;
     private final Duration quiet;
     private final int openMax;
     private final AtomicInteger open = new AtomicInteger();
 
     /// @param quiet the idle time before a progress message
     /// @param openMax the maximum number of watches; one connection can carry thousands
-    WatchService(Members members, Duration quiet, int openMax) {
-        this.members = members;
+    WatchService(CallResolver resolver, Duration quiet, int openMax) {
+        this.resolver = resolver;
         this.quiet = quiet;
         this.openMax = openMax;
     }
@@ -69,7 +69,7 @@ final class WatchService {
                     "from_position is " + request.getFromPosition() + "; it must not be negative");
         }
         Range range = Ranges.range(request.getKeys());
-        Store store = members.store(call, request.getConsistency());
+        Store store = resolver.store(call, request.getConsistency());
         long from =
                 request.hasFromRevision()
                         ? request.getFromRevision()

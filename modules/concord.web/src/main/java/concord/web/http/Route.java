@@ -10,13 +10,13 @@ import java.util.Set;
 /// @param path the full path
 /// @param parameters the allowed query parameters; others are rejected
 /// @param handler handles requests
-/// @param door authenticates callers; if absent, the route is public
+/// @param authenticator authenticates callers; if absent, the route is public
 public record Route(
         Method method,
         PathTemplate path,
         Set<String> parameters,
         Handler handler,
-        Optional<Authenticator> door) {
+        Optional<Authenticator> authenticator) {
 
     /// The prefix of all API paths. Operator pages are outside it.
     public static final String PREFIX = "/api/v1";

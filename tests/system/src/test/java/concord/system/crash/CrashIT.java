@@ -29,17 +29,17 @@ class CrashIT {
     void anEmbeddedStoreKeepsWhatItAcknowledged() throws Exception {
         Path file = packages();
         Path log = directory.resolve("log");
-        crash("embedded", file, log, new EmbeddedVictim(file, directory.resolve("data"), log));
+        crash("embedded", file, log, new EmbeddedCrashTarget(file, directory.resolve("data"), log));
     }
 
     @Test
     void aServerKeepsWhatItAcknowledged() throws Exception {
         Path file = packages();
         Path log = directory.resolve("log");
-        crash("server", file, log, new HttpVictim(directory.resolve("data"), log));
+        crash("server", file, log, new HttpCrashTarget(directory.resolve("data"), log));
     }
 
-    private void crash(String name, Path file, Path log, Victim victim) throws Exception {
+    private void crash(String name, Path file, Path log, CrashTarget target) throws Exception {
         Ledger ledger = new Ledger(PackageIndex.read(file));
         RandomGenerator random = new SplittableRandom(SEED);
         long start = System.nanoTime();
@@ -51,7 +51,7 @@ class CrashIT {
         for (int left = KILLS; left > 0; left--) {
             Kill kill = Kill.random(random, ledger.missing(), left);
             ledger.started(kill);
-            if (victim.run(ledger, kill)) {
+            if (target.run(ledger, kill)) {
                 killed++;
                 killedOpening += ledger.hasLooked() ? 0 : 1;
             }
@@ -66,7 +66,7 @@ class CrashIT {
         for (int i = 0; i < 2; i++) {
             Kill none = Kill.none();
             ledger.started(none);
-            assertFalse(victim.run(ledger, none), "killed by someone else");
+            assertFalse(target.run(ledger, none), "killed by someone else");
         }
         ledger.assertComplete();
         IO.println(

@@ -36,17 +36,17 @@ final class Kill {
     }
 
     /// Begins to count and to wait.
-    void arm(ProcessHandle victim) {
-        process = victim;
-        Thread.ofVirtual().start(() -> await(victim));
+    void arm(ProcessHandle target) {
+        process = target;
+        Thread.ofVirtual().start(() -> await(target));
     }
 
-    private void await(ProcessHandle victim) {
+    private void await(ProcessHandle target) {
         try {
-            victim.onExit().get(Math.min(millis, LIMIT_MILLIS), TimeUnit.MILLISECONDS);
+            target.onExit().get(Math.min(millis, LIMIT_MILLIS), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {
             hung = millis > LIMIT_MILLIS;
-            victim.destroyForcibly();
+            target.destroyForcibly();
         }
     }
 

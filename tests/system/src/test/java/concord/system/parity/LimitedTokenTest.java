@@ -60,16 +60,16 @@ class LimitedTokenTest {
     }
 
     /// Returns every interface of a member.
-    private static Map<String, Door> doors(Concord member, Served served, String secret) {
+    private static Map<String, Probe> probes(Concord member, Served served, String secret) {
         Client client = Client.builder(served.address()).token(secret).connect();
-        Map<String, Door> doors = new LinkedHashMap<>();
-        doors.put(
+        Map<String, Probe> probes = new LinkedHashMap<>();
+        probes.put(
                 "embedded",
-                new StoreDoor(() -> member.admit(Optional.of(secret), HERE).store(), () -> {}));
-        doors.put("HTTP", new HttpDoor(served.address(), secret));
-        doors.put("gRPC", new GrpcDoor(served.address(), secret));
-        doors.put("the client", new StoreDoor(client::store, client::close));
-        return doors;
+                new StoreProbe(() -> member.admit(Optional.of(secret), HERE).store(), () -> {}));
+        probes.put("HTTP", new HttpProbe(served.address(), secret));
+        probes.put("gRPC", new GrpcProbe(served.address(), secret));
+        probes.put("the client", new StoreProbe(client::store, client::close));
+        return probes;
     }
 
     @Test
@@ -77,47 +77,47 @@ class LimitedTokenTest {
         Settings settings = Settings.builder().set(Settings.AUTH_ENABLED, true).build();
         try (Concord member = Concord.inMemory(settings);
                 Served served = Served.over(member)) {
-            Map<String, Door> doors = doors(member, served, limited(member).secret());
-            for (var door : doors.entrySet()) {
-                String way = door.getKey();
-                assertEquals(Set.of("ok"), Set.copyOf(answers(door.getValue(), "a/")), way);
+            Map<String, Probe> probes = probes(member, served, limited(member).secret());
+            for (var probe : probes.entrySet()) {
+                String name = probe.getKey();
+                assertEquals(Set.of("ok"), Set.copyOf(answers(probe.getValue(), "a/")), name);
                 long before = member.status().revision();
-                List<String> beyond = answers(door.getValue(), "b/");
-                beyond.addAll(across(door.getValue()));
-                assertEquals(Set.of("FORBIDDEN"), Set.copyOf(beyond), way + " " + beyond);
-                assertEquals(before, member.status().revision(), way);
+                List<String> beyond = answers(probe.getValue(), "b/");
+                beyond.addAll(across(probe.getValue()));
+                assertEquals(Set.of("FORBIDDEN"), Set.copyOf(beyond), name + " " + beyond);
+                assertEquals(before, member.status().revision(), name);
             }
-            doors.values().forEach(Door::close);
+            probes.values().forEach(Probe::close);
         }
     }
 
-    private static List<String> answers(Door door, String prefix) throws Exception {
+    private static List<String> answers(Probe probe, String prefix) throws Exception {
         List<String> answers = new ArrayList<>();
-        answers.add(door.get(prefix + "1"));
-        answers.add(door.put(prefix + "2"));
-        answers.add(door.bulk(List.of(prefix + "1", prefix + "2")));
-        answers.add(door.txn(prefix + "1"));
-        answers.add(door.list(prefix));
-        answers.add(door.query(prefix));
+        answers.add(probe.get(prefix + "1"));
+        answers.add(probe.put(prefix + "2"));
+        answers.add(probe.bulk(List.of(prefix + "1", prefix + "2")));
+        answers.add(probe.txn(prefix + "1"));
+        answers.add(probe.list(prefix));
+        answers.add(probe.query(prefix));
         return answers;
     }
 
     /// Runs operations that span allowed and forbidden keys.
-    private static List<String> across(Door door) throws Exception {
+    private static List<String> across(Probe probe) throws Exception {
         List<String> answers = new ArrayList<>();
-        answers.add(door.bulk(List.of("a/1", "b/1")));
+        answers.add(probe.bulk(List.of("a/1", "b/1")));
         for (String prefix : List.of("", "a", "b/")) {
-            answers.add(door.watch(prefix).call());
-            answers.add(door.list(prefix));
-            answers.add(door.query(prefix));
+            answers.add(probe.watch(prefix).call());
+            answers.add(probe.list(prefix));
+            answers.add(probe.query(prefix));
         }
         return answers;
     }
 
     @Test
-    void revokedOnOneMemberItIsRefusedOnAllByEveryWay(@TempDir Path directory) throws Exception {
+    void revokedOnOneMemberItIsRefusedOnAllOnEveryInterface(@TempDir Path directory) throws Exception {
         Map<String, Served> servers = new TreeMap<>();
-        Map<String, Door> doors = new TreeMap<>();
+        Map<String, Probe> probes = new TreeMap<>();
         try (TestCluster cluster =
                         TestCluster.of(3)
                                 .set(Settings.AUTH_ENABLED.name(), "true")
@@ -131,24 +131,24 @@ class LimitedTokenTest {
                 Concord member = cluster.member(id);
                 Served served = Served.over(member);
                 servers.put(id, served);
-                doors(member, served, token.secret())
-                        .forEach((way, door) -> doors.put(id + " by " + way, door));
+                probes(member, served, token.secret())
+                        .forEach((name, probe) -> probes.put(id + " by " + name, probe));
             }
             Map<String, Future<String>> watches = new TreeMap<>();
-            for (var door : doors.entrySet()) {
-                assertEquals("ok", door.getValue().get("a/1"), door.getKey());
-                Callable<String> watch = door.getValue().watch("a/");
-                watches.put(door.getKey(), threads.submit(watch));
+            for (var probe : probes.entrySet()) {
+                assertEquals("ok", probe.getValue().get("a/1"), probe.getKey());
+                Callable<String> watch = probe.getValue().watch("a/");
+                watches.put(probe.getKey(), threads.submit(watch));
             }
             cluster.member("n1").store().put("a/1", Value.of(2));
             cluster.awaitApplied();
-            watches.forEach((way, watch) -> assertFalse(watch.isDone(), way));
+            watches.forEach((name, watch) -> assertFalse(watch.isDone(), name));
 
             assertTrue(cluster.member("n2").access().tokens().revoke(token.token().id()));
             long revoked = System.nanoTime();
             Map<String, Future<Long>> refusals = new TreeMap<>();
-            doors.forEach(
-                    (way, door) -> refusals.put(way, threads.submit(() -> refused(door, revoked))));
+            probes.forEach(
+                    (name, probe) -> refusals.put(name, threads.submit(() -> refused(probe, revoked))));
             Map<String, Long> millis = new TreeMap<>();
             for (var refusal : refusals.entrySet()) {
                 millis.put(refusal.getKey(), refusal.getValue().get());
@@ -161,15 +161,15 @@ class LimitedTokenTest {
                         watch.getKey());
             }
             // After ten such calls the address is rate-limited, which also counts as a rejection.
-            for (var door : doors.entrySet()) {
-                List<String> answers = answers(door.getValue(), "a/");
-                answers.add(door.getValue().watch("a/").call());
+            for (var probe : probes.entrySet()) {
+                List<String> answers = answers(probe.getValue(), "a/");
+                answers.add(probe.getValue().watch("a/").call());
                 assertTrue(
                         Set.of("UNAUTHORIZED", "OVERLOADED").containsAll(answers),
-                        () -> door.getKey() + " " + answers);
+                        () -> probe.getKey() + " " + answers);
             }
         } finally {
-            doors.values().forEach(Door::close);
+            probes.values().forEach(Probe::close);
             servers.values().forEach(Served::close);
         }
     }
@@ -177,10 +177,10 @@ class LimitedTokenTest {
     /// Calls until the token is rejected.
     ///
     /// @return the elapsed milliseconds
-    private static long refused(Door door, long since) throws Exception {
+    private static long refused(Probe probe, long since) throws Exception {
         long end = since + Await.PATIENCE.toNanos();
         while (true) {
-            String answer = door.get("a/1");
+            String answer = probe.get("a/1");
             if (answer.equals("UNAUTHORIZED")) {
                 return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since);
             }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// A local cluster started for a measurement, and the JVMs of its clients.
-interface Site extends AutoCloseable {
+interface Deployment extends AutoCloseable {
 
     /// The clusters that can be measured.
     enum Kind {
@@ -28,11 +28,11 @@ interface Site extends AutoCloseable {
         /// Starts the members and waits until they have a leader.
         ///
         /// @param directory holds their data
-        Site start(Options options, Path directory) throws IOException, InterruptedException {
+        Deployment start(Options options, Path directory) throws IOException, InterruptedException {
             return switch (this) {
-                case CONCORD -> new ConcordSite(options, directory);
-                case ETCD -> new ServerSite(new EtcdServers(options), options, directory);
-                case ZOOKEEPER -> new ServerSite(new ZooKeeperServers(options), options, directory);
+                case CONCORD -> new ConcordDeployment(options, directory);
+                case ETCD -> new ServerDeployment(new EtcdServers(options), options, directory);
+                case ZOOKEEPER -> new ServerDeployment(new ZooKeeperServers(options), options, directory);
             };
         }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// A peer's cluster: a process for each member, and a JVM of clients for each member under load.
-final class ServerSite implements Site {
+final class ServerDeployment implements Deployment {
 
     /// How to run one product. Members are numbered from 0.
     interface Servers {
@@ -33,7 +33,7 @@ final class ServerSite implements Site {
     private final Map<Integer, Child> clients = new HashMap<>();
 
     /// Starts the members and waits until they have a leader.
-    ServerSite(Servers servers, Options options, Path directory)
+    ServerDeployment(Servers servers, Options options, Path directory)
             throws IOException, InterruptedException {
         this.servers = servers;
         this.options = options;

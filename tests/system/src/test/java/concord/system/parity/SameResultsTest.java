@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Runs the same operations on an embedded store, one over HTTP and one over gRPC. Results and
 /// final entries must be equal.
 @Tag("long")
-class WaysInTest {
+class SameResultsTest {
 
     private static final int ROUNDS = 10;
     private static final int ASKS = 300;
@@ -57,8 +57,8 @@ class WaysInTest {
 
     /// An index is built by the next write or clock tick. This write builds it everywhere, so that
     /// query plans agree.
-    private static final Ask BUILD =
-            new Ask.Put("c", "{}", Optional.empty(), new Ask.When.Always());
+    private static final Step BUILD =
+            new Step.Put("c", "{}", Optional.empty(), new Step.When.Always());
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final SplittableRandom random = new SplittableRandom(seed);
@@ -77,32 +77,32 @@ class WaysInTest {
                     Served http = Served.over(byHttp);
                     Served grpc = Served.over(byGrpc)) {
                 Client client = Client.connect(grpc.address());
-                Map<String, Way> ways = new LinkedHashMap<>();
-                ways.put("embedded", new StoreWay(embedded.store(), () -> {}));
-                ways.put("HTTP", new HttpWay(http.address()));
-                ways.put("gRPC", new StoreWay(client.store(), client::close));
+                Map<String, Driver> drivers = new LinkedHashMap<>();
+                drivers.put("embedded", new StoreDriver(embedded.store(), () -> {}));
+                drivers.put("HTTP", new HttpDriver(http.address()));
+                drivers.put("gRPC", new StoreDriver(client.store(), client::close));
                 for (int i = 0; i < ASKS; i++) {
-                    Ask ask = ask();
-                    compare(ways, ask);
-                    if (ask instanceof Ask.CreateIndex) {
-                        compare(ways, BUILD);
+                    Step step = step();
+                    compare(drivers, step);
+                    if (step instanceof Step.CreateIndex) {
+                        compare(drivers, BUILD);
                     }
                 }
-                compare(ways, new Ask.Search("{}"));
-                ways.values().forEach(Way::close);
+                compare(drivers, new Step.Search("{}"));
+                drivers.values().forEach(Driver::close);
             }
         }
     }
 
-    private void compare(Map<String, Way> ways, Ask ask) throws Exception {
+    private void compare(Map<String, Driver> drivers, Step step) throws Exception {
         Map<String, String> results = new LinkedHashMap<>();
-        for (Map.Entry<String, Way> each : ways.entrySet()) {
-            results.put(each.getKey(), each.getValue().ask(ask));
+        for (Map.Entry<String, Driver> each : drivers.entrySet()) {
+            results.put(each.getKey(), each.getValue().run(step));
         }
         assertEquals(
                 1,
                 new TreeSet<>(results.values()).size(),
-                () -> "seed " + seed + ": " + ask + " gave " + results);
+                () -> "seed " + seed + ": " + step + " gave " + results);
     }
 
     private String key() {
@@ -137,60 +137,60 @@ class WaysInTest {
         return random.nextInt(8) == 0 ? random.nextInt(-1, 1) : random.nextInt(1_000, 2_000);
     }
 
-    private Ask.When when() {
+    private Step.When when() {
         return switch (random.nextInt(8)) {
-            case 0 -> new Ask.When.Present(random.nextBoolean());
-            case 1 -> new Ask.When.Revision(random.nextInt(-1, 100));
-            case 2 -> new Ask.When.Version(random.nextInt(-1, 5));
-            case 3 -> new Ask.When.Holds(one(VALUES));
-            case 4 -> new Ask.When.Less(random.nextInt(5) == 0 ? "n" : "/n", random.nextInt(3));
-            default -> new Ask.When.Always();
+            case 0 -> new Step.When.Present(random.nextBoolean());
+            case 1 -> new Step.When.Revision(random.nextInt(-1, 100));
+            case 2 -> new Step.When.Version(random.nextInt(-1, 5));
+            case 3 -> new Step.When.Holds(one(VALUES));
+            case 4 -> new Step.When.Less(random.nextInt(5) == 0 ? "n" : "/n", random.nextInt(3));
+            default -> new Step.When.Always();
         };
     }
 
-    private Ask ask() {
+    private Step step() {
         return switch (random.nextInt(30)) {
             case 0, 1, 2, 3, 4, 5 -> {
                 Optional<Long> ttl = random.nextInt(4) == 0 ? Optional.of(ttl()) : Optional.empty();
-                yield new Ask.Put(key(), one(VALUES), ttl, when());
+                yield new Step.Put(key(), one(VALUES), ttl, when());
             }
-            case 6, 7, 8 -> new Ask.Get(key(), revision());
-            case 9, 10 -> new Ask.Delete(key(), when());
-            case 11 -> new Ask.Touch(key(), ttl());
-            case 12 -> new Ask.BulkPut(keys(), one(VALUES));
-            case 13 -> new Ask.BulkGet(keys());
-            case 14 -> new Ask.BulkDelete(keys());
-            case 15 -> new Ask.BulkTouch(keys(), ttl());
-            case 16, 17 -> new Ask.Txn(key(), random.nextBoolean(), key(), key(), one(VALUES));
+            case 6, 7, 8 -> new Step.Get(key(), revision());
+            case 9, 10 -> new Step.Delete(key(), when());
+            case 11 -> new Step.Touch(key(), ttl());
+            case 12 -> new Step.BulkPut(keys(), one(VALUES));
+            case 13 -> new Step.BulkGet(keys());
+            case 14 -> new Step.BulkDelete(keys());
+            case 15 -> new Step.BulkTouch(keys(), ttl());
+            case 16, 17 -> new Step.Txn(key(), random.nextBoolean(), key(), key(), one(VALUES));
             case 18 ->
-                    new Ask.Listing(
+                    new Step.Listing(
                             one(List.of("", "a", "b", "x", "ü")),
                             random.nextInt(0, 6),
                             random.nextBoolean(),
                             revision());
-            case 19 -> new Ask.Count(one(List.of("", "a", "b", "x")));
-            case 20, 21 -> new Ask.Search(one(QUERIES));
-            case 22 -> new Ask.SearchCount(one(QUERIES));
+            case 19 -> new Step.Count(one(List.of("", "a", "b", "x")));
+            case 20, 21 -> new Step.Search(one(QUERIES));
+            case 22 -> new Step.SearchCount(one(QUERIES));
             case 23 ->
                     random.nextInt(4) == 0
-                            ? new Ask.SearchDelete(one(QUERIES))
-                            : new Ask.Explain(one(QUERIES));
+                            ? new Step.SearchDelete(one(QUERIES))
+                            : new Step.Explain(one(QUERIES));
             case 24 ->
-                    new Ask.CreateIndex(
+                    new Step.CreateIndex(
                             one(List.of("by-n", "by-m", "i".repeat(256))),
                             one(List.of("/n", "/m", "n")),
                             random.nextInt(4) == 0);
             case 25 ->
                     random.nextInt(4) == 0
-                            ? new Ask.DropIndex(one(List.of("by-n", "by-m")))
-                            : new Ask.Lookup(one(List.of("by-n", "by-m")), one(VALUES));
-            case 26 -> new Ask.Grant(ttl());
-            case 27 -> new Ask.PutLeased(key(), random.nextInt(-1, 60));
-            case 28 -> new Ask.LeaseKeys(random.nextInt(-1, 60));
+                            ? new Step.DropIndex(one(List.of("by-n", "by-m")))
+                            : new Step.Lookup(one(List.of("by-n", "by-m")), one(VALUES));
+            case 26 -> new Step.Grant(ttl());
+            case 27 -> new Step.PutLeased(key(), random.nextInt(-1, 60));
+            case 28 -> new Step.LeaseKeys(random.nextInt(-1, 60));
             default ->
                     random.nextBoolean()
-                            ? new Ask.KeepAlive(random.nextInt(-1, 60))
-                            : new Ask.Revoke(random.nextInt(-1, 60));
+                            ? new Step.KeepAlive(random.nextInt(-1, 60))
+                            : new Step.Revoke(random.nextInt(-1, 60));
         };
     }
 }

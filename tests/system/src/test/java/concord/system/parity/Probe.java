@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /// An interface used with a token. Each operation returns `ok` or the error code.
-interface Door extends AutoCloseable {
+interface Probe extends AutoCloseable {
 
     String get(String key) throws Exception;
 

@@ -3,7 +3,7 @@ package concord.system.crash;
 import java.io.IOException;
 
 /// The process to kill: a durable store under load.
-interface Victim {
+interface CrashTarget {
 
     /// Starts the process on the previous run's data, checks all documents and stores the missing
     /// ones, until it finishes or is killed.

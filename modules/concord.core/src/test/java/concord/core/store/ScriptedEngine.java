@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// An engine that a test controls: it answers nothing by itself.
-final class PlayedEngine implements Engine {
+final class ScriptedEngine implements Engine {
 
     /// The accepted proposals.
     final LinkedBlockingDeque<Proposal> proposals = new LinkedBlockingDeque<>();

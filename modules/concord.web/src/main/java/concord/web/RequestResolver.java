@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// Applies the options common to all requests: consistency, timeout and body size limit. Routes
 /// obtain their store only through this class.
-final class Stores {
+final class RequestResolver {
 
     /// The query parameter for the read consistency.
     static final String CONSISTENCY = "consistency";
@@ -23,14 +23,14 @@ final class Stores {
 
     private final long valueMaxBytes;
 
-    Stores(Concord concord) {
+    RequestResolver(Concord concord) {
         this.valueMaxBytes = concord.settings().get(Settings.VALUE_MAX_BYTES);
     }
 
     /// Returns the caller's view of the store, with the request's `consistency` and `timeout`.
     ///
     /// @throws ConcordException.InvalidRequest if either parameter is invalid
-    Store of(Exchange exchange) {
+    Store store(Exchange exchange) {
         Store asked = exchange.access().store();
         var level = exchange.query().text(CONSISTENCY);
         if (level.isPresent()) {

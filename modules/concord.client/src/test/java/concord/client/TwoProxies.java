@@ -6,23 +6,23 @@ import java.io.IOException;
 import java.time.Duration;
 
 /// A client that reaches one server through two proxies.
-record TwoWays(Concord concord, Served server, Proxy one, Proxy other, Client client)
+record TwoProxies(Concord concord, Served server, Proxy one, Proxy other, Client client)
         implements AutoCloseable {
 
     /// Serves a store through two proxies, and takes ownership of it.
-    static TwoWays to(Concord concord) throws IOException {
+    static TwoProxies to(Concord concord) throws IOException {
         return to(concord, Served.over(concord));
     }
 
     /// Proxies a server, and takes ownership of it and its store.
-    static TwoWays to(Concord concord, Served server) throws IOException {
+    static TwoProxies to(Concord concord, Served server) throws IOException {
         Proxy one = new Proxy(server.address());
         Proxy other = new Proxy(server.address());
         Client client =
                 Client.builder(one.address() + "," + other.address())
                         .timeout(Duration.ofSeconds(20))
                         .connect();
-        return new TwoWays(concord, server, one, other, client);
+        return new TwoProxies(concord, server, one, other, client);
     }
 
     /// Cuts the connections of both proxies.

@@ -35,51 +35,51 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A [Store]: the one in this process, or a client's.
-final class StoreWay implements Way {
+final class StoreDriver implements Driver {
 
     private final Store store;
     private final Runnable closing;
 
-    StoreWay(Store store, Runnable closing) {
+    StoreDriver(Store store, Runnable closing) {
         this.store = store;
         this.closing = closing;
     }
 
     @Override
-    public String ask(Ask ask) {
+    public String run(Step step) {
         try {
-            return answer(ask);
+            return answer(step);
         } catch (ConcordException e) {
             return "error " + e.code();
         }
     }
 
-    private String answer(Ask ask) {
-        return switch (ask) {
-            case Ask.Put(String key, String json, Optional<Long> ttl, Ask.When when) -> {
+    private String answer(Step step) {
+        return switch (step) {
+            case Step.Put(String key, String json, Optional<Long> ttl, Step.When when) -> {
                 Put put = Put.of(key, Value.json(json)).when(condition(when));
                 Put whole = ttl.map(s -> put.ttl(Duration.ofSeconds(s))).orElse(put);
                 Written written = store.put(whole);
                 yield done(written.outcome(), "revision " + written.revision());
             }
-            case Ask.Get(String key, Optional<Long> revision) ->
+            case Step.Get(String key, Optional<Long> revision) ->
                     (revision.isPresent() ? store.get(Key.of(key), revision.get()) : store.get(key))
-                            .map(StoreWay::entry)
+                            .map(StoreDriver::entry)
                             .orElse("error NOT_FOUND");
-            case Ask.Delete(String key, Ask.When when) -> {
+            case Step.Delete(String key, Step.When when) -> {
                 Deleted deleted = store.delete(Delete.of(key).when(condition(when)));
-                boolean isPlain = when instanceof Ask.When.Always;
+                boolean isPlain = when instanceof Step.When.Always;
                 yield isPlain || deleted.outcome() == Outcome.DONE
                         ? "deleted " + deleted.existed() + " " + deleted.revision()
                         : done(deleted.outcome(), "");
             }
-            case Ask.Touch(String key, long ttl) -> {
+            case Step.Touch(String key, long ttl) -> {
                 Touched touched = store.touch(Touch.of(key, Duration.ofSeconds(ttl)));
                 yield done(touched.outcome(), "touched");
             }
-            case Ask.BulkPut(List<String> keys, String json) ->
+            case Step.BulkPut(List<String> keys, String json) ->
                     bulk(keys, keys.stream().map(key -> Put.of(key, Value.json(json))).toList());
-            case Ask.BulkGet(List<String> keys) -> {
+            case Step.BulkGet(List<String> keys) -> {
                 Map<Key, Entry> found =
                         store.getAll(keys.stream().map(Key::of).collect(Collectors.toList()));
                 Map<String, String> told = new TreeMap<>();
@@ -89,14 +89,14 @@ final class StoreWay implements Way {
                 }
                 yield told.toString();
             }
-            case Ask.BulkDelete(List<String> keys) ->
+            case Step.BulkDelete(List<String> keys) ->
                     bulk(keys, keys.stream().map(Delete::of).toList());
-            case Ask.BulkTouch(List<String> keys, long ttl) ->
+            case Step.BulkTouch(List<String> keys, long ttl) ->
                     bulk(
                             keys,
                             keys.stream().map(k -> Touch.of(k, Duration.ofSeconds(ttl))).toList());
-            case Ask.Txn txn -> txn(txn);
-            case Ask.Listing(
+            case Step.Txn txn -> txn(txn);
+            case Step.Listing(
                             String prefix,
                             long limit,
                             boolean isDescending,
@@ -106,39 +106,39 @@ final class StoreWay implements Way {
                 Page page = store.list(revision.map(directed::at).orElse(directed));
                 yield entries(page.entries()) + " more " + page.next().isPresent();
             }
-            case Ask.Count(String prefix) -> "count " + store.count(Range.prefix(prefix));
-            case Ask.Search(String query) -> entries(store.query(Query.parse(query)).entries());
-            case Ask.SearchCount(String query) -> "count " + store.count(Query.parse(query));
-            case Ask.SearchDelete(String query) ->
+            case Step.Count(String prefix) -> "count " + store.count(Range.prefix(prefix));
+            case Step.Search(String query) -> entries(store.query(Query.parse(query)).entries());
+            case Step.SearchCount(String query) -> "count " + store.count(Query.parse(query));
+            case Step.SearchDelete(String query) ->
                     "deleted " + store.deleteWhere(Query.parse(query));
-            case Ask.Explain(String query) ->
+            case Step.Explain(String query) ->
                     "index " + store.explain(Query.parse(query)).index().orElse("null");
-            case Ask.CreateIndex(String name, String pointer, boolean unique) -> {
+            case Step.CreateIndex(String name, String pointer, boolean unique) -> {
                 store.indexes().create(new Index(name, pointer, unique));
                 yield "created";
             }
-            case Ask.DropIndex(String name) -> "dropped " + store.indexes().drop(name);
-            case Ask.Lookup(String name, String json) ->
+            case Step.DropIndex(String name) -> "dropped " + store.indexes().drop(name);
+            case Step.Lookup(String name, String json) ->
                     store.indexes().lookup(name, Value.json(json)).stream()
                             .map(entry -> text(entry.key()))
                             .toList()
                             .toString();
-            case Ask.Grant(long ttl) ->
+            case Step.Grant(long ttl) ->
                     "lease " + store.leases().grant(Duration.ofSeconds(ttl)).id();
-            case Ask.PutLeased(String key, long lease) ->
+            case Step.PutLeased(String key, long lease) ->
                     "revision "
                             + store.put(Put.of(key, Value.json("true")).lease(lease)).revision();
-            case Ask.KeepAlive(long lease) ->
+            case Step.KeepAlive(long lease) ->
                     "ttl " + store.leases().keepAlive(lease).ttl().toSeconds();
-            case Ask.Revoke(long lease) -> {
+            case Step.Revoke(long lease) -> {
                 store.leases().revoke(lease);
                 yield "revoked";
             }
-            case Ask.LeaseKeys(long lease) ->
+            case Step.LeaseKeys(long lease) ->
                     store.leases().get(lease).isEmpty()
                             ? "error NOT_FOUND"
                             : store.leases().keys(lease).stream()
-                                    .map(StoreWay::text)
+                                    .map(StoreDriver::text)
                                     .toList()
                                     .toString();
         };
@@ -161,7 +161,7 @@ final class StoreWay implements Way {
         return told.toString();
     }
 
-    private String txn(Ask.Txn txn) {
+    private String txn(Step.Txn txn) {
         Condition condition = txn.present() ? Condition.PRESENT : Condition.ABSENT;
         TxnResult result =
                 store.txn(
@@ -171,20 +171,20 @@ final class StoreWay implements Way {
         String read =
                 Stream.of(result.results().getLast())
                         .filter(Got.class::isInstance)
-                        .map(got -> ((Got) got).entry().map(StoreWay::value).orElse("absent"))
+                        .map(got -> ((Got) got).entry().map(StoreDriver::value).orElse("absent"))
                         .collect(Collectors.joining());
         return "succeeded " + result.succeeded() + " " + result.revision() + " " + read;
     }
 
-    private static Condition condition(Ask.When when) {
+    private static Condition condition(Step.When when) {
         return switch (when) {
-            case Ask.When.Always _ -> Condition.ALWAYS;
-            case Ask.When.Present(boolean present) ->
+            case Step.When.Always _ -> Condition.ALWAYS;
+            case Step.When.Present(boolean present) ->
                     present ? Condition.PRESENT : Condition.ABSENT;
-            case Ask.When.Revision(long revision) -> Condition.modRevision(revision);
-            case Ask.When.Version(long version) -> Condition.version(version);
-            case Ask.When.Holds(String json) -> Condition.value(Value.json(json));
-            case Ask.When.Less(String pointer, long number) ->
+            case Step.When.Revision(long revision) -> Condition.modRevision(revision);
+            case Step.When.Version(long version) -> Condition.version(version);
+            case Step.When.Holds(String json) -> Condition.value(Value.json(json));
+            case Step.When.Less(String pointer, long number) ->
                     Condition.field(pointer, Comparison.LESS, Value.of(number));
         };
     }

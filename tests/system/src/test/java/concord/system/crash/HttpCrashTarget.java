@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionException;
 ///
 /// @param data the server's data directory
 /// @param log where its log is appended
-record HttpVictim(Path data, Path log) implements Victim {
+record HttpCrashTarget(Path data, Path log) implements CrashTarget {
     private static final int CLIENTS = 32;
     private static final int KILLED = 128 + 9;
 

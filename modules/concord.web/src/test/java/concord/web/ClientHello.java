@@ -8,11 +8,11 @@ import java.util.HexFormat;
 
 /// A raw TLS ClientHello (RFC 5246 §7.4.1.2), for obsolete versions and suites that libraries
 /// refuse to offer.
-final class FirstWords {
+final class ClientHello {
 
     private static final HexFormat HEX = HexFormat.of();
 
-    private FirstWords() {}
+    private ClientHello() {}
 
     /// Offers a version and cipher suites.
     ///

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Concord's members n1, n2, …, each in its own JVM with embedded clients. A standalone member
 /// opens no port.
-final class ConcordSite implements Site {
+final class ConcordDeployment implements Deployment {
     private final Options options;
     private final Path directory;
     private final Map<String, Integer> ports = new LinkedHashMap<>();
     private final Map<String, Child> members = new LinkedHashMap<>();
 
     /// Starts the members and waits until they have a leader.
-    ConcordSite(Options options, Path directory) throws InterruptedException {
+    ConcordDeployment(Options options, Path directory) throws InterruptedException {
         this.options = options;
         this.directory = directory;
         List<Integer> free = Ports.free(options.members());

@@ -16,7 +16,7 @@ import java.util.List;
 /// @param file the package index
 /// @param data the store's directory
 /// @param log where its log is appended
-record EmbeddedVictim(Path file, Path data, Path log) implements Victim {
+record EmbeddedCrashTarget(Path file, Path data, Path log) implements CrashTarget {
     private static final Path EXAMPLE = Image.ROOT.resolve("examples/packages/target");
     private static final int KILLED = 128 + 9;
 

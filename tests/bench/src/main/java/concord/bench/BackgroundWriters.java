@@ -15,7 +15,7 @@ import java.util.List;
 
 /// Background writers. Each puts to its own key, waits for the answer, pauses and repeats. It
 /// retries a failed put, as a client does while there is no leader.
-final class Pulse {
+final class BackgroundWriters {
     private static final int REMEMBERED = 100_000;
     private static final Duration BEFORE_RETRY = Duration.ofMillis(2);
 
@@ -35,7 +35,7 @@ final class Pulse {
     /// @param begun the start of the attempt that was acknowledged
     private record Ack(long begun, long acked) {}
 
-    Pulse(Store store, int writers, Duration pause) {
+    BackgroundWriters(Store store, int writers, Duration pause) {
         this.store = store;
         this.pause = pause;
         this.written = new long[writers];
@@ -143,7 +143,7 @@ final class Pulse {
     }
 
     private static Key key(int writer) {
-        return Key.of("pulse-%010d".formatted(writer));
+        return Key.of("write-%010d".formatted(writer));
     }
 
     private static Value value(long count) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Calls a server over HTTP with a token.
-final class HttpDoor implements Door {
+final class HttpProbe implements Probe {
 
     private static final Pattern CODE = Pattern.compile("\"code\":\"([A-Z_]+)\"");
 
@@ -24,7 +24,7 @@ final class HttpDoor implements Door {
     private final String base;
     private final String secret;
 
-    HttpDoor(String address, String secret) {
+    HttpProbe(String address, String secret) {
         base = address + "/api/v1";
         this.secret = secret;
     }
@@ -93,7 +93,7 @@ final class HttpDoor implements Door {
                 client.send(to("/watch?prefix=" + encoded(prefix)).build(), BodyHandlers.ofLines());
         return () -> {
             try (Stream<String> lines = answer.body()) {
-                return lines.map(HttpDoor.CODE::matcher)
+                return lines.map(HttpProbe.CODE::matcher)
                         .filter(Matcher::find)
                         .map(code -> code.group(1))
                         .findFirst()

@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /// A [Store] that asks for a token: of a member in this process, or a client's.
-final class StoreDoor implements Door {
+final class StoreProbe implements Probe {
 
     private static final Value VALUE = Value.json("1");
 
@@ -25,7 +25,7 @@ final class StoreDoor implements Door {
     private final Runnable closing;
 
     /// @param store where each call begins
-    StoreDoor(Supplier<Store> store, Runnable closing) {
+    StoreProbe(Supplier<Store> store, Runnable closing) {
         this.store = store;
         this.closing = closing;
     }

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Streams a page of entries to a client without holding it in memory.
-final class Listed implements Iterator<Entry> {
+final class EntryPage implements Iterator<Entry> {
 
     private final Iterator<Entry> entries;
     private long left;
     private @Nullable Entry last;
 
-    private Listed(Iterator<Entry> entries, long limit) {
+    private EntryPage(Iterator<Entry> entries, long limit) {
         this.entries = entries;
         this.left = limit;
         // Fail now, while an error response can still be sent.
@@ -52,12 +52,12 @@ final class Listed implements Iterator<Entry> {
     static Answer answer(Stream<Entry> found, long limit, BiConsumer<JsonOutput, Entry> fields) {
         ExpiringStream<Entry> held = new ExpiringStream<>(found);
         try {
-            Listed listed = new Listed(held, limit);
+            EntryPage page = new EntryPage(held, limit);
             return Answer.streamed(
                     held,
                     data -> {
-                        data.objects("entries", () -> listed, fields);
-                        listed.writeCursor(data);
+                        data.objects("entries", () -> page, fields);
+                        page.writeCursor(data);
                     });
         } catch (RuntimeException e) {
             held.close();

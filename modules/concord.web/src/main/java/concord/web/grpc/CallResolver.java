@@ -10,11 +10,11 @@ import concord.web.grpc.wire.Call;
 
 /// Applies a call's identity, deadline and consistency to the member. Services obtain their store
 /// only through this class.
-final class Members {
+final class CallResolver {
 
     private final Concord concord;
 
-    Members(Concord concord) {
+    CallResolver(Concord concord) {
         this.concord = concord;
     }
 

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Calls a server over HTTP.
-final class HttpWay implements Way {
+final class HttpDriver implements Driver {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final String base;
 
-    HttpWay(String address) {
+    HttpDriver(String address) {
         base = address + "/api/v1";
     }
 
@@ -77,9 +77,9 @@ final class HttpWay implements Way {
     }
 
     @Override
-    public String ask(Ask ask) throws Exception {
-        return switch (ask) {
-            case Ask.Put(String key, String json, Optional<Long> ttl, Ask.When when) -> {
+    public String run(Step step) throws Exception {
+        return switch (step) {
+            case Step.Put(String key, String json, Optional<Long> ttl, Step.When when) -> {
                 ObjectNode body = object();
                 body.set("value", json(json));
                 ttl.ifPresent(seconds -> body.put("ttl", seconds));
@@ -88,11 +88,11 @@ final class HttpWay implements Way {
                         send("PUT", "/kv/" + encoded(key), Optional.of(body)),
                         data -> "revision " + data.path("revision"));
             }
-            case Ask.Get(String key, Optional<Long> revision) ->
+            case Step.Get(String key, Optional<Long> revision) ->
                     get(
                             "/kv/" + encoded(key) + revision.map(r -> "?revision=" + r).orElse(""),
-                            HttpWay::entry);
-            case Ask.Delete(String key, Ask.When when) -> {
+                            HttpDriver::entry);
+            case Step.Delete(String key, Step.When when) -> {
                 ObjectNode query = object();
                 condition(query, when);
                 List<String> parameters = new ArrayList<>();
@@ -107,12 +107,12 @@ final class HttpWay implements Way {
                                 Optional.empty()),
                         data -> "deleted " + data.path("deleted") + " " + data.path("revision"));
             }
-            case Ask.Touch(String key, long ttl) ->
+            case Step.Touch(String key, long ttl) ->
                     post(
                             "/kv/" + encoded(key) + "/touch",
                             object().put("ttl", ttl),
                             _ -> "touched");
-            case Ask.BulkPut(List<String> keys, String json) -> {
+            case Step.BulkPut(List<String> keys, String json) -> {
                 ObjectNode body = object();
                 body.putArray("operations");
                 for (String key : keys) {
@@ -121,11 +121,11 @@ final class HttpWay implements Way {
                 }
                 yield post("/kv/bulk", body, data -> bulk(data, "ok"));
             }
-            case Ask.BulkGet(List<String> keys) ->
+            case Step.BulkGet(List<String> keys) ->
                     post("/kv/bulk/get", keys(keys), data -> bulk(data, "value"));
-            case Ask.BulkDelete(List<String> keys) ->
+            case Step.BulkDelete(List<String> keys) ->
                     post("/kv/bulk/delete", keys(keys), data -> bulk(data, "deleted"));
-            case Ask.BulkTouch(List<String> keys, long ttl) -> {
+            case Step.BulkTouch(List<String> keys, long ttl) -> {
                 ObjectNode body = object();
                 body.putArray("operations");
                 for (String key : keys) {
@@ -133,8 +133,8 @@ final class HttpWay implements Way {
                 }
                 yield post("/kv/bulk/touch", body, data -> bulk(data, "ok"));
             }
-            case Ask.Txn txn -> txn(txn);
-            case Ask.Listing(
+            case Step.Txn txn -> txn(txn);
+            case Step.Listing(
                             String prefix,
                             long limit,
                             boolean isDescending,
@@ -147,21 +147,21 @@ final class HttpWay implements Way {
                                     + (isDescending ? "&order=desc" : "")
                                     + revision.map(r -> "&revision=" + r).orElse(""),
                             data -> entries(data) + " more " + !data.path("next_cursor").isNull());
-            case Ask.Count(String prefix) ->
+            case Step.Count(String prefix) ->
                     get(
                             "/kv?count_only=true&prefix=" + encoded(prefix),
                             data -> "count " + data.path("count"));
-            case Ask.Search(String query) -> post("/query", json(query), HttpWay::entries);
-            case Ask.SearchCount(String query) ->
+            case Step.Search(String query) -> post("/query", json(query), HttpDriver::entries);
+            case Step.SearchCount(String query) ->
                     post("/query/count", json(query), data -> "count " + data.path("count"));
-            case Ask.SearchDelete(String query) ->
+            case Step.SearchDelete(String query) ->
                     post("/query/delete", json(query), data -> "deleted " + data.path("deleted"));
-            case Ask.Explain(String query) ->
+            case Step.Explain(String query) ->
                     post(
                             "/query/explain",
                             json(query),
                             data -> "index " + data.path("index").asText("null"));
-            case Ask.CreateIndex(String name, String pointer, boolean unique) ->
+            case Step.CreateIndex(String name, String pointer, boolean unique) ->
                     told(
                             send(
                                     "PUT",
@@ -169,34 +169,34 @@ final class HttpWay implements Way {
                                     Optional.of(
                                             object().put("path", pointer).put("unique", unique))),
                             _ -> "created");
-            case Ask.DropIndex(String name) ->
+            case Step.DropIndex(String name) ->
                     told(
                             send("DELETE", "/indexes/" + encoded(name), Optional.empty()),
                             data -> "dropped " + data.path("deleted"));
-            case Ask.Lookup(String name, String json) ->
+            case Step.Lookup(String name, String json) ->
                     get(
                             "/indexes/" + encoded(name) + "/lookup?value=" + encoded(json),
                             data -> texts(data.path("keys")));
-            case Ask.Grant(long ttl) ->
+            case Step.Grant(long ttl) ->
                     post("/leases", object().put("ttl", ttl), data -> "lease " + data.path("id"));
-            case Ask.PutLeased(String key, long lease) -> {
+            case Step.PutLeased(String key, long lease) -> {
                 ObjectNode body = object().put("value", true).put("lease", lease);
                 yield told(
                         send("PUT", "/kv/" + encoded(key), Optional.of(body)),
                         data -> "revision " + data.path("revision"));
             }
-            case Ask.KeepAlive(long lease) ->
+            case Step.KeepAlive(long lease) ->
                     told(
                             send("POST", "/leases/" + lease + "/keepalive", Optional.empty()),
                             data -> "ttl " + data.path("granted_ttl"));
-            case Ask.Revoke(long lease) ->
+            case Step.Revoke(long lease) ->
                     told(send("DELETE", "/leases/" + lease, Optional.empty()), _ -> "revoked");
-            case Ask.LeaseKeys(long lease) ->
+            case Step.LeaseKeys(long lease) ->
                     get("/leases/" + lease, data -> texts(data.path("keys")));
         };
     }
 
-    private String txn(Ask.Txn txn) throws Exception {
+    private String txn(Step.Txn txn) throws Exception {
         ObjectNode body = object();
         body.withArray("compare")
                 .addObject()
@@ -223,14 +223,14 @@ final class HttpWay implements Way {
                                         : ""));
     }
 
-    private static void condition(ObjectNode to, Ask.When when) throws Exception {
+    private static void condition(ObjectNode to, Step.When when) throws Exception {
         switch (when) {
-            case Ask.When.Always _ -> {}
-            case Ask.When.Present(boolean present) -> to.put(present ? "present" : "absent", true);
-            case Ask.When.Revision(long revision) -> to.put("mod_revision", revision);
-            case Ask.When.Version(long version) -> to.put("version", version);
-            case Ask.When.Holds(String json) -> to.set("expected", json(json));
-            case Ask.When.Less(String pointer, long number) ->
+            case Step.When.Always _ -> {}
+            case Step.When.Present(boolean present) -> to.put(present ? "present" : "absent", true);
+            case Step.When.Revision(long revision) -> to.put("mod_revision", revision);
+            case Step.When.Version(long version) -> to.put("version", version);
+            case Step.When.Holds(String json) -> to.set("expected", json(json));
+            case Step.When.Less(String pointer, long number) ->
                     to.putObject("where").put("field", pointer).put("op", "<").put("value", number);
         }
     }

@@ -1,9 +1,9 @@
 package concord.system.parity;
 
 /// An interface to a store. Results are normalized for comparison, and failures are `error CODE`.
-interface Way extends AutoCloseable {
+interface Driver extends AutoCloseable {
 
-    String ask(Ask ask) throws Exception;
+    String run(Step step) throws Exception;
 
     @Override
     void close();

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /// Blocking writers, each with its own key, and their latencies.
-final class Writing {
+final class TimedWriters {
 
     private final Store store;
     private final int writers;
@@ -18,7 +18,7 @@ final class Writing {
     private final AtomicLong puts = new AtomicLong();
     private volatile boolean over;
 
-    Writing(Store store, int writers) {
+    TimedWriters(Store store, int writers) {
         this.store = store;
         this.writers = writers;
     }

@@ -7,19 +7,19 @@ import concord.core.Concord;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-final class PulseTest {
+final class BackgroundWritersTest {
 
     @Test
     void theNextWriteIsOneThatBeganLater() throws InterruptedException {
         try (var concord = Concord.inMemory()) {
-            var pulse = new Pulse(concord.store(), 3, Duration.ofMillis(1));
+            var background = new BackgroundWriters(concord.store(), 3, Duration.ofMillis(1));
             long now = Micros.now();
-            long next = pulse.next(now);
+            long next = background.next(now);
             assertTrue(next > now);
-            long later = pulse.next(next);
+            long later = background.next(next);
             assertTrue(later > next);
-            assertTrue(pulse.silence(now, later) <= later - now);
-            pulse.stop();
+            assertTrue(background.silence(now, later) <= later - now);
+            background.stop();
             assertEquals(3, concord.status().keys());
         }
     }
