@@ -155,7 +155,7 @@ class FilesTest {
     }
 
     @Test
-    void aRetentionThatWasInterruptedIsNoBreak() throws IOException {
+    void anInterruptedRetentionDoesNotBreakTheChain() throws IOException {
         day("2026-03-01T10:00:00Z");
         byte[] oldest = Files.readAllBytes(files(directory).getFirst());
         day("2026-03-09T10:00:00Z", "audit.retention-days", "1");

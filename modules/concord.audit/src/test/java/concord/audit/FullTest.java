@@ -172,7 +172,7 @@ class FullTest {
     }
 
     @Test
-    void aMemberThatIsClosedWithAFullDiskCountsWhatIsLost() {
+    void aMemberClosedOnAFullDiskCountsTheLostLines() {
         Concord concord = open();
         concord.store().put("before", Value.of(1));
         fill(concord);

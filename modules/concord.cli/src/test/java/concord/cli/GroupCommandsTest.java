@@ -128,7 +128,7 @@ class GroupCommandsTest {
     }
 
     @Test
-    void leasesSayToProgramsWhatIsLeftOfThem() {
+    void leasesReportTheirRemainingTimeAsJson() {
         try (Commands concord = commands()) {
             String granted = concord.run("lease", "grant", "10m", "-o", "json").ok();
             assertTrue(

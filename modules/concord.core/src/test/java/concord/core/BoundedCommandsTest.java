@@ -282,7 +282,7 @@ class BoundedCommandsTest {
     }
 
     @Test
-    void anObjectThatSerializesToSomethingElseThanJsonIsNoValue() {
+    void anObjectThatDoesNotSerializeToJsonIsRefused() {
         store.indexes().create(IDS);
         assertInvalid("not a JSON value", () -> store.put("a", new RawValue("{\"ids\":[")));
         assertInvalid("not a JSON value", () -> store.put("a", Map.of(1, "one", "1", "two")));

@@ -63,7 +63,7 @@ class ValueTest {
     }
 
     @Test
-    void equalIsWhatHasTheSameKindAndBytes() {
+    void valuesWithTheSameKindAndBytesAreEqual() {
         assertEquals(Value.json(" [ 1 ] "), Value.json("[1]"));
         assertEquals(Value.json("[1]").hashCode(), Value.json("[ 1]").hashCode());
         assertEquals(Value.raw(new byte[] {1}), Value.raw(new byte[] {1}));

@@ -40,13 +40,13 @@ class AnnouncementReceiverTest {
     }
 
     @Test
-    void anUnknownSenderIsRefused() {
+    void aForgedAnnouncementIsRefused() {
         byte[] forged = new AnnouncementFormat("fedcba9876543210").write(from("n2", TWO));
         assertRefused(Verdict.FORGED, forged);
     }
 
     @Test
-    void aRecordingIsNot() {
+    void aReplayedAnnouncementIsRefused() {
         byte[] recorded = format.write(from("n2", TWO));
         assertEquals(Verdict.ACCEPTED, receiver.receive(recorded));
         clock.pass(Duration.ofSeconds(11));
@@ -58,7 +58,7 @@ class AnnouncementReceiverTest {
     }
 
     @Test
-    void anotherClusterIsNotWhateverItsSecret() {
+    void anotherClusterIsRefusedWhateverItsSecret() {
         Announcement other =
                 new Announcement("other", new Peer("n2", TWO), clock.millis(), OTHER_INSTANCE, 0);
         assertRefused(Verdict.OTHER_CLUSTER, format.write(other));

@@ -40,7 +40,7 @@ class MulticastDiscoveryTest {
             new InetSocketAddress(InetAddress.ofLiteral(GROUP_ADDRESS), port);
 
     @Test
-    void twoMembersFindEachOtherAndAStrangerIsNotFound() {
+    void twoMembersFindEachOtherButNotOneWithAnotherSecret() {
         try (Discovery stranger = open("n3", THREE, "another secret".repeat(2));
                 Discovery one = open("n1", ONE, SECRET);
                 Discovery two = open("n2", TWO, SECRET)) {

@@ -55,7 +55,7 @@ class AccessClusterTest {
     }
 
     @Test
-    void aTokenCountsOnEveryMemberAtOnceAndRevokedOnNone() {
+    void aTokenIsValidOnEveryMemberAtOnceAndOnNoneOnceRevoked() {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             cluster.awaitLeader();
             Access inside = cluster.member("n2").access();

@@ -87,7 +87,7 @@ class KeyValueTest {
     }
 
     @Test
-    void putReturnsWhatItReplacedWhenAsked() throws Exception {
+    void putReturnsThePreviousEntryOnRequest() throws Exception {
         Expect.ok(
                 "{\"revision\":1,\"previous\":null}",
                 server.put("/kv/a?return_previous=true", "{\"value\":[1]}"));
@@ -99,7 +99,7 @@ class KeyValueTest {
     }
 
     @Test
-    void deleteReturnsWhatItRemovedWhenAsked() throws Exception {
+    void deleteReturnsTheRemovedEntryOnRequest() throws Exception {
         server.put("/kv/a", "{\"value\":null}");
 
         Expect.ok(

@@ -206,7 +206,7 @@ class ListenerTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"required", "optional"})
-    void aStrangerWithACertificateIsRefused(String clientAuth) throws Exception {
+    void anUntrustedClientCertificateIsRefused(String clientAuth) throws Exception {
         Instant past = Instant.parse("2025-03-01T00:00:00Z");
         try (HttpEndpoint server = asking(clientAuth)) {
             // A JDK client sends its certificate only if the server names its CA, so both CAs have

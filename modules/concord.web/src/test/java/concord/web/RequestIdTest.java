@@ -53,7 +53,7 @@ class RequestIdTest {
     }
 
     @Test
-    void isThereWhenARequestIsNoHttp() throws Exception {
+    void isPresentForAMalformedRequest() throws Exception {
         try (Wire wire = server.wire()) {
             Map<String, String> headers = wire.send("NONSENSE\n\n").receive().headers();
             assertTrue(headers.containsKey("X-Request-Id"), headers::toString);

@@ -149,7 +149,7 @@ class SeenRequestsTest {
     }
 
     @Test
-    void aClientThatGoesInTheMiddleOfItsRequestIsNoFaultOfTheServer() throws Exception {
+    void aDisconnectDuringARequestIsNotAServerError() throws Exception {
         try (Concord concord =
                         Concord.inMemory(
                                 Settings.defaults(), List.of(observer), Surroundings.REAL);

@@ -162,7 +162,7 @@ class TlsErrorsTest {
     }
 
     @Test
-    void anExpiredCertificateIsNoMoreThanAWarning() throws Exception {
+    void anExpiredCertificateIsOnlyAWarning() throws Exception {
         TestCertificates.write(directory, OURS.server(Instant.parse("2025-03-01T00:00:00Z")));
         try (LogLines log = LogLines.of("concord.web");
                 Concord concord = Concord.inMemory();

@@ -90,7 +90,7 @@ class WatchRoutesTest {
     }
 
     @Test
-    void bringsWhatHappensWithWhatWasThereBefore() throws Exception {
+    void deliversChangesWithThePreviousEntry() throws Exception {
         store.put("a", Value.of("old"));
         try (Events events = new Events("?prefix=a", "")) {
             store.put("a", Value.of("new"));

@@ -73,7 +73,7 @@ class StarterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data.dri", "locks.tll", "cache.tll"})
-    void aPropertyThatIsNoSettingStopsTheStart(String name) {
+    void anUnknownPropertyStopsTheStart(String name) {
         inMemory.withPropertyValues("concord." + name + "=x")
                 .run(context -> {
                     Throwable cause = requireNonNull(context.getStartupFailure());

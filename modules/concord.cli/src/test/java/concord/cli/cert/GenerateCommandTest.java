@@ -255,7 +255,7 @@ class GenerateCommandTest {
         "--days, 3651, --days is 3651",
         "--days, many, Invalid value for option '--days'",
     })
-    void refusesWhatMakesNoSense(String option, String value, String message) {
+    void refusesInvalidArguments(String option, String value, String message) {
         assertEquals(ExitCode.USAGE, generate(option, value));
         assertTrue(
                 err.toString(StandardCharsets.UTF_8).contains(message),

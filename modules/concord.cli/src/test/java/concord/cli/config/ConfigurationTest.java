@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,14 +53,12 @@ class ConfigurationTest {
     class Layers {
 
         @Test
-        @DisplayName("without any layer there are the defaults")
-        void defaults() {
+        void withoutAnyLayerTheDefaultsApply() {
             assertEquals(4000, configuration.settings().get(PORT));
         }
 
         @Test
-        @DisplayName("each layer covers those before it, setting by setting")
-        void cover() throws IOException {
+        void eachLayerOverridesTheEarlierOnesPerSetting() throws IOException {
             configuration
                     .file(
                             yaml(
@@ -83,16 +80,14 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("a setting with hyphens has a variable with underscores")
-        void hyphens() {
+        void hyphensBecomeUnderscoresInAVariable() {
             configuration.environment(Map.of("CONCORD_LIMITS_VALUE_MAX_BYTES", "2KiB"));
 
             assertEquals(2048L, configuration.settings().get(VALUE_MAX));
         }
 
         @Test
-        @DisplayName("variables of others are left alone")
-        void foreignVariables() {
+        void unrelatedVariablesAreIgnored() {
             configuration.environment(
                     Map.of(
                             "PATH", "/bin",
@@ -112,9 +107,7 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName(
-                "links to any service of Kubernetes are none, also where a setting is called so")
-        void serviceLinks() {
+        void kubernetesServiceLinksAreIgnoredEvenIfTheyMatchASetting() {
             configuration.environment(
                     Map.of(
                             "CONCORD_HTTP_PORT", "tcp://10.0.0.1:80",
@@ -126,8 +119,7 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("an empty one is as if it were not there, where there has to be something")
-        void emptyVariables() throws IOException {
+        void anEmptyVariableIsIgnoredWhereAValueIsRequired() throws IOException {
             configuration
                     .file(yaml("http.port: 4001"))
                     .environment(Map.of("CONCORD_HTTP_PORT", "", "CONCORD_HTTP_HOST", " "));
@@ -140,8 +132,7 @@ class ConfigurationTest {
     class Faults {
 
         @Test
-        @DisplayName("all of them are told at once, with where they stand, also where covered")
-        void all() throws IOException {
+        void allErrorsAreReportedWithTheirSourceEvenIfOverridden() throws IOException {
             configuration
                     .file(
                             yaml(
@@ -178,8 +169,7 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("a name without its section, or a section without its name, is recognised")
-        void halves() throws IOException {
+        void aNameWithoutItsSectionOrASectionWithoutANameIsRecognized() throws IOException {
             configuration.file(yaml("port: 1\nhttp: 4000"));
 
             assertEquals(
@@ -191,8 +181,7 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("a setting stands in a file once and has a value")
-        void twiceOrNever() throws IOException {
+        void aSettingMustAppearOnceAndHaveAValue() throws IOException {
             configuration.file(
                     yaml(
                             """
@@ -213,8 +202,7 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("what is no setting at all is told with its line")
-        void shapes() throws IOException {
+        void aMalformedSettingIsReportedWithItsLine() throws IOException {
             configuration.file(
                     yaml(
                             """
@@ -233,16 +221,14 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("a file that is a list or a text is none")
-        void root() throws IOException {
+        void aFileThatIsAListOrAStringIsRefused() throws IOException {
             configuration.file(yaml("- http.port: 1"));
 
             assertEquals("concord.yaml:1: expected settings, such as 'http.port: 4000'", faults());
         }
 
         @Test
-        @DisplayName("broken YAML is told with its line")
-        void syntax() throws IOException {
+        void invalidYamlIsReportedWithItsLine() throws IOException {
             configuration.file(yaml("http:\n  port: 1\n host: a\n"));
 
             assertEquals(
@@ -253,8 +239,7 @@ class ConfigurationTest {
         }
 
         @Test
-        @DisplayName("a file that is missing or no text is told")
-        void unreadable() throws IOException {
+        void aMissingOrBinaryFileIsReported() throws IOException {
             configuration
                     .file(directory.resolve("other.yaml"))
                     .file(

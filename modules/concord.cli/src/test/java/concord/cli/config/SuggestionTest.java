@@ -25,7 +25,7 @@ class SuggestionTest {
         "CONCORD_API_PORT,CONCORD_HTTP_PORT",
         "--tls-enabled,--tls-cert",
     })
-    void isWhatWasMeant(String given, String name) {
+    void suggestsTheIntendedName(String given, String name) {
         List<String> names =
                 NAMES.stream()
                         .filter(it -> it.charAt(0) == given.charAt(0) || it.equals(name))

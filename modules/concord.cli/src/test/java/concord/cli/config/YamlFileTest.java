@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,8 +39,7 @@ class YamlFileTest {
     }
 
     @Test
-    @DisplayName("nested and dotted names mean the same")
-    void names() throws IOException {
+    void nestedAndDottedNamesAreEquivalent() throws IOException {
         configuration.file(
                 yaml(
                         """
@@ -57,8 +55,7 @@ class YamlFileTest {
     }
 
     @Test
-    @DisplayName("values are taken as they are written")
-    void texts() throws IOException {
+    void valuesAreTakenAsWritten() throws IOException {
         configuration.file(yaml("http.host: 007\ncluster.members: 'off'"));
 
         assertEquals("007", configuration.settings().get(HOST));
@@ -66,8 +63,7 @@ class YamlFileTest {
     }
 
     @Test
-    @DisplayName("a list stands for its values joined with commas")
-    void lists() throws IOException {
+    void aListIsJoinedWithCommas() throws IOException {
         configuration.file(
                 yaml(
                         """
@@ -80,8 +76,7 @@ class YamlFileTest {
     }
 
     @Test
-    @DisplayName("an empty file sets nothing")
-    void empty() throws IOException {
+    void anEmptyFileSetsNothing() throws IOException {
         configuration.file(yaml("# nothing yet\n"));
 
         assertEquals(4000, configuration.settings().get(PORT));
@@ -98,8 +93,7 @@ class YamlFileTest {
                 "'http.port: 1\n---\n'|remove the '---' line",
                 "http.host: ~|http.host has no value",
             })
-    @DisplayName("a common mistake is reported with its cause")
-    void mistakes(String text, String cause) throws IOException {
+    void aCommonMistakeIsReportedWithItsCause(String text, String cause) throws IOException {
         configuration.file(yaml(text));
 
         var refused = assertThrows(ConcordException.InvalidRequest.class, configuration::settings);
@@ -107,8 +101,7 @@ class YamlFileTest {
     }
 
     @Test
-    @DisplayName("a merge key adds the settings that its section does not set")
-    void merge() throws IOException {
+    void aMergeKeyAddsTheSettingsThatItsSectionDoesNotSet() throws IOException {
         configuration.file(yaml("http: {<<: {host: a, port: 1}, port: 2}"));
 
         assertEquals("a", configuration.settings().get(HOST));

@@ -105,7 +105,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreRefusedWithoutRawAndKeptFromAScreen() {
+    void binaryValuesNeedRawAndAreNotPrintedToATerminal() {
         concord.typing(new byte[] {(byte) 0xff});
         assertTrue(concord.run("put", "k", "-").refused().contains("with --raw"));
 

@@ -86,7 +86,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void keysThatAreNoTextAndControlCharactersDoNoHarm() {
+    void binaryKeysAndControlCharactersDoNoHarm() {
         Store store = concord.member().store();
         store.put(Key.of(new byte[] {(byte) 0xff, 1}), Value.raw(new byte[] {1, 2}));
         store.put("a\u001b[2J", Value.of("x\u001b"));
@@ -223,7 +223,7 @@ class RangeCommandsTest {
     }
 
     @Test
-    void everyKeyIsDeletedOnlyWhereThatIsSaid() {
+    void deletingEveryKeyMustBeExplicit() {
         assertTrue(concord.run("query", "--delete").refused().contains("--all"));
         assertTrue(concord.run("query", "--prefix", "", "--delete").refused().contains("--all"));
         assertEquals("deleted 3", concord.run("query", "--delete", "--all").ok());

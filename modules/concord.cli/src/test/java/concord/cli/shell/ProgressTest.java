@@ -52,7 +52,7 @@ class ProgressTest {
     }
 
     @Test
-    void aBarIsAsLongAsWhatIsDoneAndGoneAtTheEnd() {
+    void aBarShowsTheProgressAndDisappearsAtTheEnd() {
         Progress progress = progress(true, 200);
         pass(Duration.ofMillis(100));
         progress.at(50);

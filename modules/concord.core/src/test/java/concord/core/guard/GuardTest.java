@@ -78,7 +78,7 @@ class GuardTest {
     }
 
     @Test
-    void oneThatExpiresCountsNoMore() throws InterruptedException {
+    void anExpiredTokenIsInvalid() throws InterruptedException {
         IssuedToken issued =
                 inside.tokens().create("test", List.of("viewer"), Duration.ofSeconds(1));
         Store store = concord.as(issued.secret()).store();

@@ -227,7 +227,7 @@ class RestoreTest {
     }
 
     @Test
-    void leasesAndTimesToLiveKeepWhatWasLeftOfThemAndTokensTheirMoment() throws IOException {
+    void leasesAndTtlsKeepTheirRemainingTimeAndTokensTheirExpiry() throws IOException {
         Reply.Leased leased = (Reply.Leased) source.ride(new Command.Grant(60_000));
         Lease lease = leased.lease();
         source.ride(new Command.Write(Put.of("ttl", Value.of(1)).ttl(Duration.ofMillis(500))));

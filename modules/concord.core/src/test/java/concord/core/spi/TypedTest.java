@@ -35,7 +35,7 @@ class TypedTest {
     }
 
     @Test
-    void quotesThatAreNoPairStay() {
+    void unpairedQuotesStay() {
         assertEquals("it's", Typed.text("it's"));
         assertEquals("\"a", Typed.text("\"a"));
         assertEquals("", Typed.text("\"\""));

@@ -238,7 +238,7 @@ class BackupsTest {
     }
 
     @Test
-    void onlyWhatIsNeitherNewNorYoungIsDeleted() throws IOException {
+    void onlyBackupsBeyondBothRetentionLimitsAreDeleted() throws IOException {
         for (int day = 0; day < 5; day++) {
             backups.create();
             now = now.plus(Duration.ofDays(1));
@@ -293,7 +293,7 @@ class BackupsTest {
     }
 
     @Test
-    void theScheduleMakesOneWhenTheNewestIsOldAndDeletesWhatIsBeyond() throws Exception {
+    void theScheduleMakesABackupWhenTheNewestIsOldAndDeletesTheExcess() throws Exception {
         Settings settings =
                 Settings.builder()
                         .set(Settings.BACKUP_DIR, directory)

@@ -264,7 +264,7 @@ class LocalStoreTest {
     }
 
     @Test
-    void anInterruptedCallerStaysInterruptedAndHearsWhatIsKnown() {
+    void anInterruptedCallerStaysInterruptedAndLearnsTheKnownOutcome() {
         interrupted(UNKNOWN, () -> store.put("key", VALUE));
         interrupted(UNKNOWN, () -> store.delete("key"));
         engine.barrier = new CompletableFuture<>();

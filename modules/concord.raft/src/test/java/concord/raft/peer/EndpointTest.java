@@ -69,7 +69,7 @@ class EndpointTest {
                 "3f2a9c:7000",
                 "host/path:7000",
             })
-    void refusesWhatIsNoAddress(String text) {
+    void refusesAnInvalidAddress(String text) {
         String message =
                 String.valueOf(
                         assertThrows(

@@ -64,7 +64,7 @@ class ClusterTlsTest {
     }
 
     @Test
-    void aStrangerIsNotHeard() throws IOException {
+    void anUntrustedMemberIsRefused() throws IOException {
         Authority authority = new Authority("ca");
         TestClusterPlan plan = TestCluster.of(1);
         write(authority, "n1").forEach((name, file) -> plan.set("n1", name, file));

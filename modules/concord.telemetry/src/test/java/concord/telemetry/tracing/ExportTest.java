@@ -71,7 +71,7 @@ class ExportTest {
     }
 
     @Test
-    void aCollectorThatIsNotThereIsNoTroubleToTheMember() throws IOException {
+    void anAbsentCollectorDoesNotAffectTheMember() throws IOException {
         HttpServer gone = collector();
         int port = gone.getAddress().getPort();
         gone.stop(0);

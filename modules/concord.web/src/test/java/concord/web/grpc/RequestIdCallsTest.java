@@ -85,7 +85,7 @@ class RequestIdCallsTest {
     }
 
     @Test
-    void aStreamHasItAndSoHasWhatIsRefused() {
+    void streamsAndRefusedCallsHaveItToo() {
         try (CallServer server = new CallServer()) {
             server.concord().store().put("k", Value.of(1));
             var kv = KvGrpc.newBlockingStub(client(server, "mine"));

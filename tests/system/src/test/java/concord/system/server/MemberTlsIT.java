@@ -25,7 +25,7 @@ class MemberTlsIT {
     @TempDir Path directory;
 
     @Test
-    void membersMeetByWhatWasGenerated() throws Exception {
+    void membersConnectWithGeneratedCertificates() throws Exception {
         try (ServerProcess generate = Image.concord(directory, "cert", "generate")) {
             assertEquals(0, generate.end().code(), () -> generate.end().err());
         }

@@ -94,7 +94,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void bytesThatAreNoMessage() throws IOException {
+    void aMalformedMessageIsRefused() throws IOException {
         client.call(stream, PUT);
         client.send(DATA, END_STREAM, stream, framed(new byte[] {-1, -1, -1, -1}));
         isRefused(Status.Code.INVALID_ARGUMENT, "malformed request message for concord.v1.Kv/Put");
@@ -183,7 +183,7 @@ class MalformedCallsTest {
 
     /// As every client does whose cancel crosses an answer.
     @Test
-    void resetsOfWhatIsOverEndNoOtherCall() throws IOException {
+    void resetsOfFinishedCallsEndNoOtherCall() throws IOException {
         client.call(stream, STATUS);
         client.send(DATA, END_STREAM, stream, EMPTY);
         client.trailers(stream);
@@ -210,7 +210,7 @@ class MalformedCallsTest {
     }
 
     @Test
-    void aRequestThatIsNoCallIsOneOfHttp() throws IOException {
+    void aRequestThatIsNotGrpcIsServedAsHttp() throws IOException {
         client.call(stream, STATUS, "content-type", "text/plain");
         client.send(DATA, END_STREAM, stream);
         assertEquals(stream, client.next(HEADERS).stream);
