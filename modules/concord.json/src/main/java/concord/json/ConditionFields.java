@@ -86,7 +86,7 @@ public final class ConditionFields {
     /// The error for more than one condition.
     public static ConcordException.InvalidRequest several() {
         return new ConcordException.InvalidRequest(
-                "there is more than one condition; give one of expected, mod_revision, version,"
+                "more than one condition is given; give one of expected, mod_revision, version,"
                         + " absent, present, where, If-Match and If-None-Match");
     }
 }

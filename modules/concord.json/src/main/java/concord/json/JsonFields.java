@@ -66,7 +66,7 @@ public record JsonFields(String where, Map<String, JsonSlice> all) {
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             if (all.size() == most) {
                 throw new ConcordException.InvalidRequest(
-                        where + " has more than " + most + " fields; no request has so many");
+                        where + " has more than " + most + " fields; remove the unknown ones");
             }
             String name = parser.currentName();
             parser.nextToken();

@@ -84,7 +84,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
     /// @throws ConcordException.InvalidRequest if it is not a string
     public String text() {
         if (first != JsonToken.VALUE_STRING) {
-            throw refused("must be a text");
+            throw refused("must be a string");
         }
         return tree().textValue();
     }
@@ -196,7 +196,7 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
             return refused("must be " + allowed);
         }
         String given =
-                first == JsonToken.VALUE_STRING ? "the text '" + text() + "'" : value().toString();
+                first == JsonToken.VALUE_STRING ? "the string '" + text() + "'" : value().toString();
         return refused("must be " + allowed + ", not " + given);
     }
 

@@ -88,7 +88,7 @@ public final class PutFields {
     public static Lifetime lifetime(Optional<Duration> ttl, Optional<Long> lease) {
         if (ttl.isPresent() && lease.isPresent()) {
             throw new ConcordException.InvalidRequest(
-                    "ttl and lease are both given; a key has one or the other");
+                    "ttl cannot be combined with lease; give one of them");
         }
         return ttl.map(Lifetime::ttl)
                 .or(() -> lease.map(Lifetime::lease))

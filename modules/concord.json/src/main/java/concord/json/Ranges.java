@@ -20,7 +20,7 @@ public final class Ranges {
         if (prefix.isPresent()) {
             if (from.isPresent() || to.isPresent()) {
                 throw new ConcordException.InvalidRequest(
-                        "prefix is given beside from or to; a range has the one or the other");
+                        "prefix cannot be combined with from or to; give a prefix or bounds");
             }
             return Range.prefix(prefix.get());
         }

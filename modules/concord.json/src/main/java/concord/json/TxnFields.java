@@ -135,7 +135,7 @@ public final class TxnFields {
                 }
                 yield read(details, depth + 1);
             }
-            default -> throw item.refused("has no operation that is known: " + form);
+            default -> throw item.refused("has an unknown operation; it must be " + form);
         };
     }
 

@@ -155,15 +155,15 @@ class TxnFieldsTest {
                 "{\"success\": {}}|success must be an array",
                 "{\"success\": [1]}|success[0] must be an object: {\"put\"",
                 "{\"success\": [{}]}|success[0] must have one field",
-                "{\"success\": [{\"set\": {}}]}|success[0] has no operation that is known",
+                "{\"success\": [{\"set\": {}}]}|success[0] has an unknown operation",
                 "{\"success\": [{\"put\": {\"key\": \"a\"}}]}|success[0].put has no field 'value'",
-                "{\"success\": [{\"put\": {\"key\": 1, \"value\": 1}}]}|.put.key must be a text",
+                "{\"success\": [{\"put\": {\"key\": 1, \"value\": 1}}]}|.put.key must be a string",
                 "{\"success\": [{\"put\": {\"key\": \"a\", \"value\": 1, \"x\": 1}}]}|unknown field"
                         + " 'x' in success[0].put",
                 "{\"success\": [{\"put\": {\"key\": \"a\", \"value\": 1, \"lease\": 1.5}}]}|.put.lease"
                         + " must be a whole number",
                 "{\"success\": [{\"put\": {\"key\": \"a\", \"value\": 1, \"ttl\": 1,"
-                        + " \"lease\": 1}}]}|ttl and lease are both given",
+                        + " \"lease\": 1}}]}|ttl cannot be combined with lease",
                 "{\"success\": [{\"put\": {\"key\": \"a\", \"value\": \"%\","
                         + " \"encoding\": \"base64\"}}]}|.put.value is not base64",
                 "{\"success\": [{\"put\": {\"key\": \"a\", \"value\": 1,"
@@ -173,8 +173,7 @@ class TxnFieldsTest {
                 "{\"success\": [{\"touch\": {\"key\": \"a\", \"ttl\": 0}}]}|.ttl must be a whole",
                 "{\"success\": [{\"delete\": {\"key\": \"a\", \"version\": 1, \"absent\": true}}]}"
                         + "|more than one condition",
-                "{\"success\": [{\"range\": {\"prefix\": \"a\", \"to\": \"b\"}}]}|prefix is given"
-                        + " beside from or to",
+                "{\"success\": [{\"range\": {\"prefix\": \"a\", \"to\": \"b\"}}]}|prefix cannot be combined with from or to",
                 "{\"success\": [{\"range\": {\"order\": \"up\"}}]}|order is 'up'; it must be asc or",
                 "{\"success\": [{\"range\": {\"limit\": 0}}]}|limit is 0; it must be from 1",
                 "{\"success\": [{\"range\": {\"cursor\": \"%\"}}]}|cursor is '%'; it must be the",

@@ -74,7 +74,7 @@ public final class Access {
             Optional<Permission> permission = permission(each);
             if (permission.isEmpty() && isRequired) {
                 throw Unknown.request(
-                        "the permissions of a grant have an unknown one; each must be READ, WRITE,"
+                        "the permissions of a grant include an unknown one; each must be READ, WRITE,"
                                 + " DELETE or ADMIN");
             }
             permission.ifPresent(permissions::add);

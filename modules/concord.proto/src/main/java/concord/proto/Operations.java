@@ -215,7 +215,7 @@ public final class Operations {
     private static Get get(GetRequest request) {
         if (request.hasRevision()) {
             throw Unknown.request(
-                    "revision is given for a get within a transaction, which sees the newest");
+                    "revision is not allowed for a get within a transaction, which always reads the latest state");
         }
         refuse(request.getConsistency());
         return Get.of(Entries.key(request.getKey()));
@@ -229,7 +229,7 @@ public final class Operations {
     private static void refuse(Consistency consistency) {
         if (consistency != Consistency.CONSISTENCY_UNSPECIFIED) {
             throw Unknown.request(
-                    "consistency is given within a transaction, which is always the newest");
+                    "consistency is not allowed within a transaction, which always reads the latest state");
         }
     }
 

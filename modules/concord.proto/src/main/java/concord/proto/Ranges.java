@@ -28,7 +28,7 @@ public final class Ranges {
         if (keys.hasPrefix()) {
             if (keys.hasFrom() || keys.hasTo()) {
                 throw Unknown.request(
-                        "prefix is given beside from or to; a range has the one or the other");
+                        "prefix cannot be combined with from or to; give a prefix or bounds");
             }
             return Range.prefix(keys.getPrefix().toByteArray());
         }

@@ -56,7 +56,7 @@ class RecoverRefusedTest {
                 String why = refusal(ConcordException.InvalidRequest.class, settings, wrong);
                 assertTrue(why.contains("n2@" + cluster.address("n2")), why);
                 assertTrue(why.contains("n3@" + cluster.address("n3")), why);
-                assertTrue(why.contains("it has to be 'n2,n3'"), why);
+                assertTrue(why.contains("it must be 'n2,n3'"), why);
             }
 
             try (ServerSocket _ = listen(cluster.address("n2"))) {

@@ -160,12 +160,12 @@ class BulkAndTxnRoutesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"compare\":[{\"key\":\"a\",\"target\":\"size\",\"op\":\"=\",\"value\":1}]}|compare[0].target must be exists, value, version, mod_revision, create_revision, lease or field, not the text 'size'",
+                "{\"compare\":[{\"key\":\"a\",\"target\":\"size\",\"op\":\"=\",\"value\":1}]}|compare[0].target must be exists, value, version, mod_revision, create_revision, lease or field, not the string 'size'",
                 "{\"compare\":[{\"key\":\"a\",\"target\":\"value\",\"op\":\"~\",\"value\":1}]}|compare[0].op must be",
                 "{\"compare\":[{\"key\":\"a\",\"target\":\"exists\",\"op\":\"<\",\"value\":true}]}|must be = or !=",
                 "{\"compare\":[{\"key\":\"a\",\"target\":\"value\",\"op\":\"=\"}]}|compare[0] has no field 'value'",
                 "{\"success\":[{\"put\":{\"key\":\"a\",\"value\":1},\"get\":{\"key\":\"a\"}}]}|success[0] must have one field",
-                "{\"success\":[{\"move\":{\"key\":\"a\"}}]}|success[0] has no operation that is known",
+                "{\"success\":[{\"move\":{\"key\":\"a\"}}]}|success[0] has an unknown operation",
                 "{\"success\":[{\"touch\":{\"key\":\"a\"}}]}|success[0].touch has no field 'ttl'",
                 "{\"then\":[]}|unknown field 'then' in the body",
             })

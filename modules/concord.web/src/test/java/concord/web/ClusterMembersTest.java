@@ -96,7 +96,7 @@ class ClusterMembersTest {
         Expect.refused(
                 409,
                 "CONDITION_FAILED",
-                "there is a member n3 already",
+                "member n3 already exists",
                 server.post(MEMBERS, member("n3", address)));
         Expect.refused(
                 400,

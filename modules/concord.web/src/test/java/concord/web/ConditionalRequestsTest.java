@@ -200,7 +200,7 @@ class ConditionalRequestsTest {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
-                "there is more than one condition",
+                "more than one condition is given",
                 server.send(server.to("/kv/a?version=2").header("If-Match", "\"2\"").DELETE()));
     }
 

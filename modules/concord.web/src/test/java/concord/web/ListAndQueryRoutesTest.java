@@ -113,7 +113,7 @@ class ListAndQueryRoutesTest {
                 "?limit=x|limit is 'x'; it must be a whole number",
                 "?order=up|order is 'up'; it must be asc or desc",
                 "?cursor=!|cursor is '!'; it must be the next_cursor of an answer",
-                "?prefix=a&from=b|prefix is given beside from or to",
+                "?prefix=a&from=b|prefix cannot be combined with from or to",
                 "?revision=7|revision is 7",
                 "?timeout=soon|timeout is 'soon'; it must be a duration",
             })
@@ -234,12 +234,12 @@ class ListAndQueryRoutesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"prefix\":1}|prefix: it has to be a string",
+                "{\"prefix\":1}|prefix: it must be a string",
                 "{\"pattern\":\"(\"}|pattern",
                 "{\"limit\":0}|limit is 0",
                 "{\"where\":{\"field\":\"/a\",\"op\":\"~\",\"value\":1}}|'op' is '~'",
-                "{\"sort\":\"key\"}|'sort' is not known here",
-                "{\"cursor\":1}|cursor must be a text",
+                "{\"sort\":\"key\"}|'sort' is an unknown field",
+                "{\"cursor\":1}|cursor must be a string",
             })
     void anInvalidQueryIsRefused(String body, String message) throws Exception {
         Expect.refused(400, "INVALID_REQUEST", message, server.post("/query", body));

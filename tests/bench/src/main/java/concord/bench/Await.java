@@ -22,7 +22,7 @@ final class Await {
             }
             Thread.sleep(PAUSE);
         }
-        throw new IllegalStateException("waited in vain for " + what);
+        throw new IllegalStateException("timed out waiting for " + what);
     }
 
     static void until(String what, BooleanSupplier asked) throws InterruptedException {

@@ -137,7 +137,7 @@ final class BackgroundWriters {
         for (int i = 0; i < written.length; i++) {
             byte[] found = strong.get(key(i)).orElseThrow().value().bytes();
             if (!Arrays.equals(found, bytes(written[i]))) {
-                throw new IllegalStateException("acknowledged, but not there: " + key(i));
+                throw new IllegalStateException("an acknowledged put is missing: " + key(i));
             }
         }
     }

@@ -48,7 +48,7 @@ final class ReadBack {
     private void check() {
         if (!Arrays.equals(found.join().orElseGet(() -> new byte[0]), value)) {
             throw new IllegalStateException(
-                    "acknowledged, but not there: " + new String(key, US_ASCII));
+                    "an acknowledged put is missing: " + new String(key, US_ASCII));
         }
     }
 }

@@ -110,7 +110,7 @@ final class Bytes {
     }
 
     static void write(Sink sink, String text) {
-        byte[] utf8 = Utf8.of("a text of the request", text);
+        byte[] utf8 = Utf8.of("a string in the request", text);
         sink.putInt(utf8.length);
         sink.putBytes(utf8);
     }

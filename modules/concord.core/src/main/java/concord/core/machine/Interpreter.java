@@ -132,9 +132,9 @@ final class Interpreter {
         if (known != null && !known.definition.equals(definition)) {
             return new Reply.Refused(
                     Reply.Reason.CONDITION_FAILED,
-                    "there is an index '"
+                    "index '"
                             + definition.name()
-                            + "' with another definition: drop it first");
+                            + "' already exists with another definition: drop it first");
         }
         if (known == null) {
             SecondaryIndex index = state.indexes.add(definition);

@@ -29,7 +29,7 @@ public final class Pointer {
             throw refused(text, "it is longer than " + MAX_CHARS + " characters");
         }
         if (!text.isEmpty() && text.charAt(0) != '/') {
-            throw refused(text, "it has to begin with '/', as in /address/city");
+            throw refused(text, "it must begin with '/', as in /address/city");
         }
         Utf8.of("field", text);
         List<String> tokens = new ArrayList<>();

@@ -56,7 +56,7 @@ public final class PredicateJson {
     /// @param path the location of `tree`, for error messages
     public static Predicate read(JsonNode tree, String path) {
         if (!tree.isObject()) {
-            throw refused(path, "it has to be an object");
+            throw refused(path, "it must be an object");
         }
         if (tree.has("and")) {
             only(tree, path, Set.of("and"));
@@ -87,7 +87,7 @@ public final class PredicateJson {
         return switch (operator) {
             case "in" -> {
                 if (!operand.isArray()) {
-                    throw refused(path, "'value' of 'in' has to be an array");
+                    throw refused(path, "'value' of 'in' must be an array");
                 }
                 List<Value> values = new ArrayList<>();
                 operand.forEach(it -> values.add(Value.json(it)));
@@ -102,12 +102,12 @@ public final class PredicateJson {
 
     private static Comparison comparison(String sign, String path) {
         return Comparison.ofSign(sign)
-                .orElseThrow(() -> refused(path, "'op' is '" + sign + "'; there are " + OPERATORS));
+                .orElseThrow(() -> refused(path, "'op' is '" + sign + "'; it must be one of " + OPERATORS));
     }
 
     private static List<Predicate> list(JsonNode tree, String path) {
         if (!tree.isArray()) {
-            throw refused(path, "it has to be an array of predicates");
+            throw refused(path, "it must be an array of predicates");
         }
         List<Predicate> predicates = new ArrayList<>();
         for (int i = 0; i < tree.size(); i++) {
@@ -119,7 +119,7 @@ public final class PredicateJson {
     private static String text(JsonNode tree, String name, String path) {
         JsonNode text = tree.get(name);
         if (text == null || !text.isTextual()) {
-            throw refused(path, "'" + name + "' has to be a string");
+            throw refused(path, "'" + name + "' must be a string");
         }
         return text.textValue();
     }
@@ -132,7 +132,7 @@ public final class PredicateJson {
                                 path,
                                 "'"
                                         + name
-                                        + "' is not known here; there are "
+                                        + "' is an unknown field; allowed: "
                                         + new TreeSet<>(names));
                     }
                 });

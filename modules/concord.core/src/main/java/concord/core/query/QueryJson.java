@@ -37,13 +37,13 @@ public final class QueryJson {
     /// Parses a query.
     public static Query read(JsonNode tree) {
         if (!tree.isObject()) {
-            throw PredicateJson.refused("query", "it has to be an object");
+            throw PredicateJson.refused("query", "it must be an object");
         }
         PredicateJson.only(tree, "query", NAMES);
         JsonNode range = tree.path("range");
         if (!range.isMissingNode()) {
             if (!range.isObject()) {
-                throw PredicateJson.refused("range", "it has to be an object with from and to");
+                throw PredicateJson.refused("range", "it must be an object with from and to");
             }
             PredicateJson.only(range, "range", Set.of("from", "to"));
         }
@@ -78,7 +78,7 @@ public final class QueryJson {
 
     private static boolean flag(@Nullable JsonNode flag) {
         if (flag != null && !flag.isBoolean()) {
-            throw PredicateJson.refused("keys_only", "it has to be true or false");
+            throw PredicateJson.refused("keys_only", "it must be true or false");
         }
         return flag != null && flag.booleanValue();
     }
@@ -86,7 +86,7 @@ public final class QueryJson {
     private static Optional<String> text(JsonNode tree, String name) {
         JsonNode text = tree.get(name);
         if (text != null && !text.isTextual()) {
-            throw PredicateJson.refused(name, "it has to be a string");
+            throw PredicateJson.refused(name, "it must be a string");
         }
         return Optional.ofNullable(text).map(JsonNode::textValue);
     }
@@ -98,7 +98,7 @@ public final class QueryJson {
         }
         if (!number.canConvertToExactIntegral() || !number.canConvertToInt()) {
             throw PredicateJson.refused(
-                    name, "it has to be an integer of at most " + Integer.MAX_VALUE);
+                    name, "it must be an integer of at most " + Integer.MAX_VALUE);
         }
         return OptionalInt.of(number.intValue());
     }
@@ -108,7 +108,7 @@ public final class QueryJson {
             return OptionalLong.empty();
         }
         if (!revision.canConvertToExactIntegral() || !revision.canConvertToLong()) {
-            throw PredicateJson.refused("revision", "it has to be an integer");
+            throw PredicateJson.refused("revision", "it must be an integer");
         }
         return OptionalLong.of(revision.longValue());
     }

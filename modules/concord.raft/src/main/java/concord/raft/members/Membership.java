@@ -117,9 +117,7 @@ public final class Membership {
         Collection<RaftPeer> before = voters();
         if (before.stream().anyMatch(it -> it.getId().toString().equals(id))) {
             throw new ConcordException.ConditionFailed(
-                    "there is a member "
-                            + id
-                            + " already; remove it first, or choose another name");
+                    "member " + id + " already exists; remove it first, or choose another name");
         }
         requireRoom(before, replaced);
         List<RaftPeer> after = new ArrayList<>(atOnce ? without(replaced, before) : before);

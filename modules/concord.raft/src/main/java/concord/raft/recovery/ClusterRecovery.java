@@ -172,7 +172,7 @@ public final class ClusterRecovery {
                             + node
                             + " are "
                             + list(members)
-                            + ": it has to be '"
+                            + ": it must be '"
                             + String.join(",", others)
                             + "', if all of them are permanently lost");
         }

@@ -89,7 +89,7 @@ final class KvService {
                                 .orElseThrow(() ->
                                         Refusal.of(
                                                         ErrorCode.NOT_FOUND,
-                                                        "there is nothing under this key")
+                                                        "the key does not exist")
                                                 .exception()))
                 .build();
     }
@@ -131,13 +131,13 @@ final class KvService {
         switch (outcome) {
             case DONE -> {}
             case NOT_FOUND ->
-                    throw Refusal.of(ErrorCode.NOT_FOUND, "there is nothing under this key")
+                    throw Refusal.of(ErrorCode.NOT_FOUND, "the key does not exist")
                             .with(Refusal.REVISION, Long.toString(revision))
                             .exception();
             case CONDITION_FAILED ->
                     throw Refusal.of(
                                     ErrorCode.CONDITION_FAILED,
-                                    "the condition does not hold of what is under this key")
+                                    "the condition does not hold for this key")
                             .with(Refusal.REVISION, Long.toString(revision))
                             .exception();
         }

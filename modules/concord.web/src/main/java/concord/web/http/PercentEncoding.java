@@ -77,7 +77,7 @@ final class PercentEncoding {
             throw new IllegalArgumentException(
                     "the character at position "
                             + at
-                            + " is not printable ASCII and has to be percent-encoded as UTF-8");
+                            + " is not printable ASCII and must be percent-encoded as UTF-8");
         }
         return c;
     }

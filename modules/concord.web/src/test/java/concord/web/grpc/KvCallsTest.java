@@ -108,12 +108,12 @@ class KvCallsTest {
         refused(
                 Status.Code.NOT_FOUND,
                 "NOT_FOUND",
-                "there is nothing under this key",
+                "the key does not exist",
                 () -> kv.get(get("absent")));
         refused(
                 Status.Code.NOT_FOUND,
                 "NOT_FOUND",
-                "there is nothing under this key",
+                "the key does not exist",
                 () -> kv.touch(touch("absent", 1000)));
         assertFalse(kv.delete(delete("absent").build()).getDeleted());
     }
@@ -267,7 +267,7 @@ class KvCallsTest {
         refused(
                 Status.Code.INVALID_ARGUMENT,
                 "INVALID_REQUEST",
-                "revision is given for a get",
+                "revision is not allowed for a get",
                 () ->
                         kv.txn(
                                 TxnRequest.newBuilder()

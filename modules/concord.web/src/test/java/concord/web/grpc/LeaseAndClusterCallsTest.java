@@ -181,7 +181,7 @@ class LeaseAndClusterCallsTest {
         refused(
                 Status.Code.FAILED_PRECONDITION,
                 "CONDITION_FAILED",
-                "there is a member " + leader + " already",
+                "member " + leader + " already exists",
                 () ->
                         members.add(
                                 AddMemberRequest.newBuilder()
