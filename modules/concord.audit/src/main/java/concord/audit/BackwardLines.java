@@ -7,12 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /// Reads a file's lines in reverse, starting with the last complete one.
-final class BackwardLines implements LineSource {
+final class BackwardLines extends LineSource {
 
     private static final int BLOCK = 1 << 16;
 
     private final FileChannel file;
-    private final byte[] bytes = new byte[LINE_MAX_BYTES + 2 * BLOCK];
 
     /// The file offset of the start of the buffer.
     private long position;
@@ -20,11 +19,9 @@ final class BackwardLines implements LineSource {
     /// The end of the unconsumed bytes, just after a line terminator.
     private int end;
 
-    private int from;
-    private int to;
-
     /// @param size the offset to start from; later appends are ignored
     BackwardLines(Path path, long size) throws IOException {
+        super(LINE_MAX_BYTES + 2 * BLOCK);
         this.file = FileChannel.open(path, StandardOpenOption.READ);
         this.position = size;
         skipUnfinished();
@@ -40,7 +37,7 @@ final class BackwardLines implements LineSource {
     }
 
     @Override
-    public boolean next() throws IOException {
+    boolean next() throws IOException {
         if (end == 0 && position == 0) {
             return false;
         }
@@ -84,21 +81,6 @@ final class BackwardLines implements LineSource {
         }
         end += count;
         return count;
-    }
-
-    @Override
-    public byte[] array() {
-        return bytes;
-    }
-
-    @Override
-    public int from() {
-        return from;
-    }
-
-    @Override
-    public int to() {
-        return to;
     }
 
     @Override

@@ -6,10 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Reads a file's lines from first to last.
-final class ForwardLines implements LineSource {
+final class ForwardLines extends LineSource {
 
     private final InputStream file;
-    private final byte[] bytes = new byte[2 * LINE_MAX_BYTES];
 
     /// The start of the unconsumed bytes.
     private int unread;
@@ -17,16 +16,15 @@ final class ForwardLines implements LineSource {
     /// The end of the buffered bytes.
     private int end;
 
-    private int from;
-    private int to;
     private long offset;
 
     ForwardLines(Path path) throws IOException {
+        super(2 * LINE_MAX_BYTES);
         this.file = Files.newInputStream(path);
     }
 
     @Override
-    public boolean next() throws IOException {
+    boolean next() throws IOException {
         offset += unread - from;
         from = unread;
         int at = unread;
@@ -66,21 +64,6 @@ final class ForwardLines implements LineSource {
     /// Returns the number of bytes after the last complete line, once the end is reached.
     int unfinishedBytes() {
         return end - from;
-    }
-
-    @Override
-    public byte[] array() {
-        return bytes;
-    }
-
-    @Override
-    public int from() {
-        return from;
-    }
-
-    @Override
-    public int to() {
-        return to;
     }
 
     @Override

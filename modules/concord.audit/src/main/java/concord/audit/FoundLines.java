@@ -114,7 +114,7 @@ final class FoundLines extends Spliterators.AbstractSpliterator<String> {
         if (filter == null) {
             return true;
         }
-        Fields fields = Fields.parse(at.array(), at.from(), at.to());
+        Fields fields = Fields.parse(at.bytes, at.from, at.to);
         if (fields == null) {
             throw damaged("a line is not a JSON object");
         }

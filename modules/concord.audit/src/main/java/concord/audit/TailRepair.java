@@ -75,7 +75,7 @@ final class TailRepair {
             Path path = file.in(directory);
             try (BackwardLines lines = new BackwardLines(path, Files.size(path))) {
                 if (lines.next()) {
-                    return Line.parse(lines.array(), lines.from(), lines.to(), sha256)
+                    return Line.parse(lines.bytes, lines.from, lines.to, sha256)
                             .filter(Line::holds)
                             .map(Line::anchor);
                 }
@@ -131,7 +131,7 @@ final class TailRepair {
         for (TrailFile file : files) {
             try (ForwardLines lines = new ForwardLines(file.in(directory))) {
                 if (lines.next()) {
-                    return Line.parse(lines.array(), lines.from(), lines.to(), sha256)
+                    return Line.parse(lines.bytes, lines.from, lines.to, sha256)
                             .filter(line -> line.sequence() > 0)
                             .map(Line::predecessor)
                             .orElse(AuditAnchor.GENESIS);
@@ -167,7 +167,7 @@ final class TailRepair {
                 if (!more) {
                     return new Scan(last, lines.offset(), false, isAgainstHead);
                 }
-                Optional<Line> line = Line.parse(lines.array(), lines.from(), lines.to(), sha256);
+                Optional<Line> line = Line.parse(lines.bytes, lines.from, lines.to, sha256);
                 // Continuity between files is left to the verifier; only the tail matters here.
                 boolean goesOn = first || (line.isPresent() && line.get().follows(last));
                 if (line.isEmpty() || !line.get().holds() || !goesOn) {
@@ -176,7 +176,7 @@ final class TailRepair {
                 first = false;
                 last = line.get().anchor();
                 isAgainstHead |= isAgainstHead(last);
-                end = lines.offset() + lines.to() - lines.from() + 1;
+                end = lines.offset() + lines.to - lines.from + 1;
             }
         }
     }

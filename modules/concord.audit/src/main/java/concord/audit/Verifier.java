@@ -135,7 +135,7 @@ final class Verifier {
     }
 
     private @Nullable String check(ForwardLines source) {
-        Optional<Line> parsed = Line.parse(source.array(), source.from(), source.to(), sha256);
+        Optional<Line> parsed = Line.parse(source.bytes, source.from, source.to, sha256);
         if (parsed.isEmpty()) {
             return "it is not a valid audit line";
         }
