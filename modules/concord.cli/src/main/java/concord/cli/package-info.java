@@ -1,0 +1,2 @@
+/// The entry point, which assembles the commands of the subpackages.
+package concord.cli;

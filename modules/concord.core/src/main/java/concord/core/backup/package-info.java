@@ -1,0 +1,2 @@
+/// The local member's backups: their directory, their schedule and restores.
+package concord.core.backup;

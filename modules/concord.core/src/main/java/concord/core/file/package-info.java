@@ -1,0 +1,2 @@
+/// File operations: durable syncs and owner-only permissions.
+package concord.core.file;

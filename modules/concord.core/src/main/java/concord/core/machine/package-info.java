@@ -1,0 +1,2 @@
+/// The deterministic state machine: its state, its interpreters and its snapshots.
+package concord.core.machine;

@@ -1,0 +1,2 @@
+/// The snapshot format: tagged sections in checksummed frames.
+package concord.core.snapshot;

@@ -1,0 +1,2 @@
+/// Handles requests locally: checks limits, proposes writes and reads the state.
+package concord.core.store;

@@ -1,0 +1,2 @@
+/// The stored form of keys and values, with JSON validation, compression and hashing.
+package concord.core.value;

@@ -1,0 +1,2 @@
+/// Watches: cursors into the history, and the dispatcher that wakes them.
+package concord.core.watch;
