@@ -64,10 +64,6 @@ final class TlsWire implements AutoCloseable {
         return socket.getSession().getProtocol();
     }
 
-    String suite() {
-        return socket.getSession().getCipherSuite();
-    }
-
     String applicationProtocol() {
         return socket.getApplicationProtocol();
     }
