@@ -30,6 +30,9 @@ public final class Codec {
     /// The newest format that is read, and written where all members read it.
     public static final int FORMAT = 6;
 
+    /// The first format with permits, new histories and bounds on the work of a command.
+    public static final int BOUNDED_FORMAT = 6;
+
     /// The oldest format that is read.
     public static final int OLDEST_FORMAT = 1;
 

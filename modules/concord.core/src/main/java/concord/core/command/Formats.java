@@ -34,9 +34,9 @@ final class Formats {
             case RestoreCommand restoreCommand -> 4;
             case Command.GrantChosen grantChosen -> 5;
             case Command.SetAttribute setAttribute -> 5;
-            case Command.ContinueAbove above -> 6;
+            case Command.ContinueAbove above -> Codec.BOUNDED_FORMAT;
             case Command.Permitted(var permit, Command permitted) ->
-                    Math.max(PermitCodec.FORMAT, of(permitted));
+                    Math.max(Codec.BOUNDED_FORMAT, of(permitted));
         };
     }
 

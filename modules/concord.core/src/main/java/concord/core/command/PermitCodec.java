@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 /// The bytes that precede the command in a [Command.Permitted].
 final class PermitCodec {
 
-    static final int FORMAT = 6;
     static final byte PERMITTED = 23;
 
     private static final byte ANONYMOUS = 0;

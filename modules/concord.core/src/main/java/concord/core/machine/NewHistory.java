@@ -8,9 +8,6 @@ package concord.core.machine;
 /// second. That stays below 2^53, which JSON holds exactly, until the year 2255.
 final class NewHistory {
 
-    /// The command format from which a restore starts one. Before, it took the next revision.
-    static final int FORMAT = 6;
-
     /// The distance from the last known revision if the clock is behind it, and so of no use.
     static final long MARGIN = 1_000_000_000;
 

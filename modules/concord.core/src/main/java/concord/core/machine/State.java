@@ -1,6 +1,7 @@
 package concord.core.machine;
 
 import concord.core.ConcordException;
+import concord.core.command.Codec;
 import concord.core.query.Work;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
@@ -11,8 +12,6 @@ import java.util.List;
 
 /// All of the replicated state, replaced as a whole by a restore.
 final class State {
-
-    private static final int BOUNDED_FORMAT = 6;
 
     /// The newest command format applied, which determines the snapshot format.
     int format = Machine.FIRST_FORMAT;
@@ -43,7 +42,7 @@ final class State {
 
     /// Whether the bounds of command format 6 apply. Earlier entries are applied as they were.
     boolean isBounded() {
-        return format >= BOUNDED_FORMAT;
+        return format >= Codec.BOUNDED_FORMAT;
     }
 
     /// The limit of a read; on any thread.
@@ -97,8 +96,9 @@ final class State {
         }
         fresh.prolong(Math.subtractExact(progress.time(), fresh.progress.time()));
         long known = fresh.progress.revision();
+        // In older formats, a restore takes the next revision.
         long first =
-                format < NewHistory.FORMAT
+                format < Codec.BOUNDED_FORMAT
                         ? known + 1
                         : NewHistory.firstRevision(known, progress.time());
         long revision = Math.max(progress.revision() + 1, first);
