@@ -196,7 +196,9 @@ public record JsonSlice(ByteBuffer bytes, JsonToken first, String path) {
             return refused("must be " + allowed);
         }
         String given =
-                first == JsonToken.VALUE_STRING ? "the string '" + text() + "'" : value().toString();
+                first == JsonToken.VALUE_STRING
+                        ? "the string '" + text() + "'"
+                        : value().toString();
         return refused("must be " + allowed + ", not " + given);
     }
 

@@ -52,7 +52,11 @@ final class BulkRoutes {
                 Route.post("/kv/bulk", this::put, RequestResolver.TIMEOUT),
                 Route.post("/kv/bulk/touch", this::touch, RequestResolver.TIMEOUT),
                 Route.post("/kv/bulk/delete", this::delete, RequestResolver.TIMEOUT),
-                Route.post("/kv/bulk/get", this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT));
+                Route.post(
+                        "/kv/bulk/get",
+                        this::get,
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT));
     }
 
     private Answer put(Exchange exchange) {

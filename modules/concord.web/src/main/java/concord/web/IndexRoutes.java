@@ -33,7 +33,11 @@ final class IndexRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/indexes", this::list, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.get(
+                        "/indexes",
+                        this::list,
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT),
                 Route.get(ONE, this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
                 Route.put(ONE, this::create, RequestResolver.TIMEOUT),
                 Route.delete(ONE, this::drop, RequestResolver.TIMEOUT),

@@ -64,13 +64,29 @@ final class KeyRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.put(KEY, this::put, names(OF_RAW, PutFields.RETURN_PREVIOUS, RequestResolver.TIMEOUT)),
-                Route.get(KEY, this::get, WITH_TTL, REVISION, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.put(
+                        KEY,
+                        this::put,
+                        names(OF_RAW, PutFields.RETURN_PREVIOUS, RequestResolver.TIMEOUT)),
+                Route.get(
+                        KEY,
+                        this::get,
+                        WITH_TTL,
+                        REVISION,
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT),
                 Route.delete(
                         KEY,
                         this::delete,
-                        names(ConditionFields.NAMES, PutFields.RETURN_PREVIOUS, RequestResolver.TIMEOUT)),
-                Route.get(KEY + "/ttl", this::ttl, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                        names(
+                                ConditionFields.NAMES,
+                                PutFields.RETURN_PREVIOUS,
+                                RequestResolver.TIMEOUT)),
+                Route.get(
+                        KEY + "/ttl",
+                        this::ttl,
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT),
                 Route.post(KEY + "/touch", this::touch, RequestResolver.TIMEOUT));
     }
 
@@ -198,7 +214,8 @@ final class KeyRoutes {
         boolean returnsPrevious = exchange.query().flag(PutFields.RETURN_PREVIOUS);
         Delete delete = Delete.of(key).when(condition);
         Deleted deleted =
-                resolver.store(exchange).delete(returnsPrevious ? delete.returningPrevious() : delete);
+                resolver.store(exchange)
+                        .delete(returnsPrevious ? delete.returningPrevious() : delete);
         if (!condition.equals(Condition.ALWAYS)) {
             Conditions.check(deleted.outcome(), key, header);
         }

@@ -59,7 +59,8 @@ final class ListRoutes {
                 () -> {},
                 data -> {
                     EntryJson.keys(data, "folders", listing.folders());
-                    data.objects("entries", listing.entries(), EntryPage.form(exchange, true, store));
+                    data.objects(
+                            "entries", listing.entries(), EntryPage.form(exchange, true, store));
                     EntryPage.writeCursor(data, listing.next());
                 });
     }

@@ -32,10 +32,19 @@ final class QueryRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.post("/query", this::find, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
-                Route.post("/query/count", this::count, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.post(
+                        "/query", this::find, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
+                Route.post(
+                        "/query/count",
+                        this::count,
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT),
                 Route.post("/query/delete", this::delete, RequestResolver.TIMEOUT),
-                Route.post("/query/explain", this::explain, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT));
+                Route.post(
+                        "/query/explain",
+                        this::explain,
+                        RequestResolver.CONSISTENCY,
+                        RequestResolver.TIMEOUT));
     }
 
     private Answer find(Exchange exchange) {

@@ -151,7 +151,8 @@ class ConditionalRequestsTest {
         "If-Match,'\"a\"',it must be * or the ETag of a GET",
         "If-None-Match,'\"2\"',it must be *",
     })
-    void anInvalidConditionHeaderIsRefused(String name, String value, String message) throws Exception {
+    void anInvalidConditionHeaderIsRefused(String name, String value, String message)
+            throws Exception {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",

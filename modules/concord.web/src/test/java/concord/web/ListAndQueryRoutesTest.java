@@ -158,7 +158,8 @@ class ListAndQueryRoutesTest {
         "identity,0",
         "br,0",
     })
-    void aValueIsCompressedOnlyForAClientThatAcceptsIt(String accepted, int compressed) throws Exception {
+    void aValueIsCompressedOnlyForAClientThatAcceptsIt(String accepted, int compressed)
+            throws Exception {
         store.put("a", Value.of("x".repeat(5_000)));
         store.put("b", Value.of("x"));
         var large = server.sendForBytes(server.to("/kv/a").header("Accept-Encoding", accepted));

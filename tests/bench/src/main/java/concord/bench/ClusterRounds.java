@@ -26,12 +26,15 @@ record ClusterRounds(Options options) {
                                 options,
                                 Files.createDirectory(directory.resolve(kind.toString()))));
                 // Of etcd's processes only the client has a JIT compiler.
-                settle(deployments.getLast(), options.settle().dividedBy(kind == Deployment.Kind.ETCD ? 5 : 1));
+                settle(
+                        deployments.getLast(),
+                        options.settle().dividedBy(kind == Deployment.Kind.ETCD ? 5 : 1));
             }
             for (int round = 0; round < options.rounds(); round++) {
                 for (var load : options.loads()) {
                     for (var operation : options.operations()) {
-                        for (var deployment : round % 2 == 0 ? deployments : deployments.reversed()) {
+                        for (var deployment :
+                                round % 2 == 0 ? deployments : deployments.reversed()) {
                             measure(deployment, operation, load, results);
                         }
                     }
@@ -41,7 +44,10 @@ record ClusterRounds(Options options) {
             deployments.forEach(Deployment::close);
         }
         Scratch.delete(directory);
-        var table = new Table(options.deployments().stream().map(Deployment.Kind::toString).toList(), results);
+        var table =
+                new Table(
+                        options.deployments().stream().map(Deployment.Kind::toString).toList(),
+                        results);
         for (var operation : options.operations()) {
             options.loads().forEach(load -> table.print(operation.name() + "/" + load.name()));
         }
@@ -61,7 +67,8 @@ record ClusterRounds(Options options) {
                         .formatted(operation, load, options.keys(), time.toMillis() / 1e3));
     }
 
-    private void measure(Deployment deployment, Operation operation, Load load, List<Result> results)
+    private void measure(
+            Deployment deployment, Operation operation, Load load, List<Result> results)
             throws InterruptedException {
         if (options.members() == 1 && operation.place() == Operation.Place.FOLLOWER) {
             return;
@@ -80,7 +87,8 @@ record ClusterRounds(Options options) {
         }
     }
 
-    private Result measure(Deployment deployment, Operation operation, Load load) throws InterruptedException {
+    private Result measure(Deployment deployment, Operation operation, Load load)
+            throws InterruptedException {
         var clients = at(deployment, operation.place());
         warm(clients, operation.name(), load.name(), options.warmup());
         var before = deployment.cpu();
@@ -97,7 +105,8 @@ record ClusterRounds(Options options) {
         };
     }
 
-    private static Child at(Deployment deployment, Operation.Place place) throws InterruptedException {
+    private static Child at(Deployment deployment, Operation.Place place)
+            throws InterruptedException {
         return Await.present("a " + place, () -> deployment.at(place));
     }
 }

@@ -63,7 +63,7 @@ final class Cost implements AutoCloseable {
     /// Runs the comparison and prints the result.
     ///
     /// @param arguments the feature (`metrics`, `tracing`, `audit`, or `nothing` to measure the
-    ///     noise), the number of pairs of turns (as many again warm up), and the data directory
+    ///   noise), the number of pairs of turns (as many again warm up), and the data directory
     public static void main(String[] arguments) throws Exception {
         HttpServer collector = collector();
         Map<String, String> on =

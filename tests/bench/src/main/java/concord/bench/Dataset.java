@@ -105,7 +105,8 @@ final class Dataset {
                     .thenAccept(found -> {
                         if (found.isEmpty() || Arrays.mismatch(key, found.get()) != KEY_BYTES) {
                             throw new IllegalStateException(
-                                    "the key has a value that was not written to it: " + new String(key, US_ASCII));
+                                    "the key has a value that was not written to it: "
+                                            + new String(key, US_ASCII));
                         }
                     });
         }

@@ -32,7 +32,8 @@ interface Deployment extends AutoCloseable {
             return switch (this) {
                 case CONCORD -> new ConcordDeployment(options, directory);
                 case ETCD -> new ServerDeployment(new EtcdServers(options), options, directory);
-                case ZOOKEEPER -> new ServerDeployment(new ZooKeeperServers(options), options, directory);
+                case ZOOKEEPER ->
+                        new ServerDeployment(new ZooKeeperServers(options), options, directory);
             };
         }
 

@@ -79,7 +79,8 @@ final class Embedded {
             case "next" -> Long.toString(background().next(Long.parseLong(words.get(1))));
             case "silence" ->
                     Long.toString(
-                            background().silence(
+                            background()
+                                    .silence(
                                             Long.parseLong(words.get(1)),
                                             Long.parseLong(words.get(2))));
             case "lap" -> background().lap();

@@ -21,8 +21,10 @@ record Join(Options options) {
             var joining = deployment.join("n" + (options.members() + 1));
             System.out.println("start:    " + clients.ask("lap"));
             long start = Micros.now();
-            var other = deployment.others(leader, joining.name()).stream().findFirst().orElse(leader);
-            deployment.member(other)
+            var other =
+                    deployment.others(leader, joining.name()).stream().findFirst().orElse(leader);
+            deployment
+                    .member(other)
                     .ask("add %s %s".formatted(joining.name(), deployment.address(joining.name())));
             long added = Micros.now();
             joining.awaitReady();

@@ -28,9 +28,9 @@ record Load(String name, int threads, boolean virtual, int window) {
     /// The measurements of an interval.
     ///
     /// @param cpuNanos the CPU time of the process, which other work on the machine affects less
-    ///     than wall time
+    ///   than wall time
     /// @param latencies of blocking calls; empty for asynchronous ones, whose latency depends on
-    ///     the window
+    ///   the window
     record Interval(long calls, long nanos, long cpuNanos, Histogram latencies) {
 
         /// The result of a trial, before the read-back.

@@ -6,7 +6,7 @@ import java.util.Locale;
 /// One trial's outcome, as the line that its JVM prints.
 ///
 /// @param cpu microseconds of CPU time per call, of the process or of a whole cluster and its
-///     clients
+///   clients
 /// @param p50 in microseconds; 0 for an asynchronous load
 /// @param verified the number of keys that were read back with their last acknowledged value
 record Result(

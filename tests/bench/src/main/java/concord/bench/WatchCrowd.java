@@ -21,7 +21,7 @@ interface WatchCrowd extends AutoCloseable {
     /// Measures and prints.
     ///
     /// @param arguments the server's port and process id, the numbers of idle and of busy watches,
-    ///     and the number of events
+    ///   and the number of events
     /// @param of creates a crowd for the server on a port
     static void measure(String[] arguments, IntFunction<WatchCrowd> of) throws Exception {
         int port = Integer.parseInt(arguments[0]);

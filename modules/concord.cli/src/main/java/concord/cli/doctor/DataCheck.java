@@ -75,11 +75,7 @@ record DataCheck(
         return owner.isPresent()
                 ? Finding.warning(
                         CHECK,
-                        data
-                                + " belongs to "
-                                + owner.get()
-                                + ", but the current user is "
-                                + user,
+                        data + " belongs to " + owner.get() + ", but the current user is " + user,
                         "start the member as "
                                 + owner.get()
                                 + ", who could not read files created by "

@@ -86,8 +86,8 @@ public final class Foreground {
                             LOG.log(
                                     System.Logger.Level.WARNING,
                                     "{0} belongs to {1}, who will not be able to use the files"
- + " that this process writes there: stop it, and start"
- + " it as {1}",
+                                            + " that this process writes there: stop it, and start"
+                                            + " it as {1}",
                                     data,
                                     owner));
         } catch (IOException e) {

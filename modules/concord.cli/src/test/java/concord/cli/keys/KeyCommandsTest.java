@@ -56,7 +56,8 @@ class KeyCommandsTest {
                 "\"quoted\"|\"quoted\"|quoted",
                 "tür|\"tür\"|tür",
             })
-    void validJsonIsPutAsJsonAndAnythingElseAsAString(String argument, String json, String printed) {
+    void validJsonIsPutAsJsonAndAnythingElseAsAString(
+            String argument, String json, String printed) {
         assertEquals("revision 1", concord.run("put", "k", "--", argument).ok());
 
         assertEquals(Value.json(json), stored("k"));

@@ -102,7 +102,8 @@ public final class PredicateJson {
 
     private static Comparison comparison(String sign, String path) {
         return Comparison.ofSign(sign)
-                .orElseThrow(() -> refused(path, "'op' is '" + sign + "'; it must be one of " + OPERATORS));
+                .orElseThrow(() ->
+                        refused(path, "'op' is '" + sign + "'; it must be one of " + OPERATORS));
     }
 
     private static List<Predicate> list(JsonNode tree, String path) {

@@ -119,7 +119,8 @@ class GroupCommitterTest {
                 Thread.ofVirtual()
                         .start(() ->
                                 small.propose(
-                                        new TextProposal("y".repeat(60)), TimeUnit.SECONDS.toNanos(20)));
+                                        new TextProposal("y".repeat(60)),
+                                        TimeUnit.SECONDS.toNanos(20)));
         Durable.await(() -> patient.getState() == Thread.State.TIMED_WAITING);
         small.applied(line.getFirst());
         Durable.await(() -> line.size() == 2);

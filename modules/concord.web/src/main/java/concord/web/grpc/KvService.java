@@ -87,9 +87,7 @@ final class KvService {
                 .setEntry(
                         entry.map(Entries::message)
                                 .orElseThrow(() ->
-                                        Refusal.of(
-                                                        ErrorCode.NOT_FOUND,
-                                                        "the key does not exist")
+                                        Refusal.of(ErrorCode.NOT_FOUND, "the key does not exist")
                                                 .exception()))
                 .build();
     }

@@ -335,7 +335,8 @@ public final class Routes {
 
     private Answer run(Route route, String parameter, ServerRequest request, ResponseShare held) {
         TraceContext trace = CurrentRequest.get().trace();
-        Optional<Access> access = route.authenticator().map(authenticator -> authenticator.admit(request, trace));
+        Optional<Access> access =
+                route.authenticator().map(authenticator -> authenticator.admit(request, trace));
         var query = QueryParameters.parse(request.query().rawValue(), route.parameters());
         try (RequestShare body = room.request()) {
             return route.handler()

@@ -115,7 +115,8 @@ class LimitedTokenTest {
     }
 
     @Test
-    void revokedOnOneMemberItIsRefusedOnAllOnEveryInterface(@TempDir Path directory) throws Exception {
+    void revokedOnOneMemberItIsRefusedOnAllOnEveryInterface(@TempDir Path directory)
+            throws Exception {
         Map<String, Served> servers = new TreeMap<>();
         Map<String, Probe> probes = new TreeMap<>();
         try (TestCluster cluster =
@@ -147,8 +148,8 @@ class LimitedTokenTest {
             assertTrue(cluster.member("n2").access().tokens().revoke(token.token().id()));
             long revoked = System.nanoTime();
             Map<String, Future<Long>> refusals = new TreeMap<>();
-            probes.forEach(
-                    (name, probe) -> refusals.put(name, threads.submit(() -> refused(probe, revoked))));
+            probes.forEach((name, probe) ->
+                    refusals.put(name, threads.submit(() -> refused(probe, revoked))));
             Map<String, Long> millis = new TreeMap<>();
             for (var refusal : refusals.entrySet()) {
                 millis.put(refusal.getKey(), refusal.getValue().get());
