@@ -1,5 +1,8 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
+import static concord.web.RequestResolver.TIMEOUT;
+
 import concord.core.Concord;
 import concord.core.CountedPage;
 import concord.core.Delete;
@@ -49,14 +52,10 @@ final class BulkRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.post("/kv/bulk", this::put, RequestResolver.TIMEOUT),
-                Route.post("/kv/bulk/touch", this::touch, RequestResolver.TIMEOUT),
-                Route.post("/kv/bulk/delete", this::delete, RequestResolver.TIMEOUT),
-                Route.post(
-                        "/kv/bulk/get",
-                        this::get,
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT));
+                Route.post("/kv/bulk", this::put, TIMEOUT),
+                Route.post("/kv/bulk/touch", this::touch, TIMEOUT),
+                Route.post("/kv/bulk/delete", this::delete, TIMEOUT),
+                Route.post("/kv/bulk/get", this::get, CONSISTENCY, TIMEOUT));
     }
 
     private Answer put(Exchange exchange) {

@@ -1,5 +1,8 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
+import static concord.web.RequestResolver.TIMEOUT;
+
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Entry;
@@ -33,14 +36,10 @@ final class IndexRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get(
-                        "/indexes",
-                        this::list,
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT),
-                Route.get(ONE, this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
-                Route.put(ONE, this::create, RequestResolver.TIMEOUT),
-                Route.delete(ONE, this::drop, RequestResolver.TIMEOUT),
+                Route.get("/indexes", this::list, CONSISTENCY, TIMEOUT),
+                Route.get(ONE, this::get, CONSISTENCY, TIMEOUT),
+                Route.put(ONE, this::create, TIMEOUT),
+                Route.delete(ONE, this::drop, TIMEOUT),
                 Route.get(
                         ONE + "/lookup",
                         this::lookup,
@@ -48,8 +47,8 @@ final class IndexRoutes {
                         "from",
                         "to",
                         "limit",
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT));
+                        CONSISTENCY,
+                        TIMEOUT));
     }
 
     private Indexes indexes(Exchange exchange) {

@@ -1,5 +1,8 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
+import static concord.web.RequestResolver.TIMEOUT;
+
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Condition;
@@ -64,30 +67,14 @@ final class KeyRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.put(
-                        KEY,
-                        this::put,
-                        names(OF_RAW, PutFields.RETURN_PREVIOUS, RequestResolver.TIMEOUT)),
-                Route.get(
-                        KEY,
-                        this::get,
-                        WITH_TTL,
-                        REVISION,
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT),
+                Route.put(KEY, this::put, names(OF_RAW, PutFields.RETURN_PREVIOUS, TIMEOUT)),
+                Route.get(KEY, this::get, WITH_TTL, REVISION, CONSISTENCY, TIMEOUT),
                 Route.delete(
                         KEY,
                         this::delete,
-                        names(
-                                ConditionFields.NAMES,
-                                PutFields.RETURN_PREVIOUS,
-                                RequestResolver.TIMEOUT)),
-                Route.get(
-                        KEY + "/ttl",
-                        this::ttl,
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT),
-                Route.post(KEY + "/touch", this::touch, RequestResolver.TIMEOUT));
+                        names(ConditionFields.NAMES, PutFields.RETURN_PREVIOUS, TIMEOUT)),
+                Route.get(KEY + "/ttl", this::ttl, CONSISTENCY, TIMEOUT),
+                Route.post(KEY + "/touch", this::touch, TIMEOUT));
     }
 
     private static String[] names(Set<String> some, String... more) {

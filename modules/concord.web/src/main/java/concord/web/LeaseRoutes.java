@@ -1,5 +1,8 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
+import static concord.web.RequestResolver.TIMEOUT;
+
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Key;
@@ -32,11 +35,11 @@ final class LeaseRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.post(ALL, this::grant, RequestResolver.TIMEOUT),
-                Route.get(ALL, this::list, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
-                Route.get(ONE, this::get, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
-                Route.post(ONE + "/keepalive", this::keepAlive, RequestResolver.TIMEOUT),
-                Route.delete(ONE, this::revoke, RequestResolver.TIMEOUT));
+                Route.post(ALL, this::grant, TIMEOUT),
+                Route.get(ALL, this::list, CONSISTENCY, TIMEOUT),
+                Route.get(ONE, this::get, CONSISTENCY, TIMEOUT),
+                Route.post(ONE + "/keepalive", this::keepAlive, TIMEOUT),
+                Route.delete(ONE, this::revoke, TIMEOUT));
     }
 
     private Answer grant(Exchange exchange) {

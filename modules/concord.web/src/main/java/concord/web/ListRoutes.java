@@ -1,5 +1,8 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
+import static concord.web.RequestResolver.TIMEOUT;
+
 import concord.core.Concord;
 import concord.core.Range;
 import concord.core.Store;
@@ -34,8 +37,8 @@ final class ListRoutes {
                         "keys_only",
                         "count_only",
                         "revision",
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT),
+                        CONSISTENCY,
+                        TIMEOUT),
                 Route.get(
                         "/folders",
                         this::folders,
@@ -43,8 +46,8 @@ final class ListRoutes {
                         "delimiters",
                         "limit",
                         "cursor",
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT));
+                        CONSISTENCY,
+                        TIMEOUT));
     }
 
     private Answer folders(Exchange exchange) {

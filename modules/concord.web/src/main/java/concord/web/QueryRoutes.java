@@ -1,5 +1,8 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
+import static concord.web.RequestResolver.TIMEOUT;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Concord;
@@ -32,19 +35,10 @@ final class QueryRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.post(
-                        "/query", this::find, RequestResolver.CONSISTENCY, RequestResolver.TIMEOUT),
-                Route.post(
-                        "/query/count",
-                        this::count,
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT),
-                Route.post("/query/delete", this::delete, RequestResolver.TIMEOUT),
-                Route.post(
-                        "/query/explain",
-                        this::explain,
-                        RequestResolver.CONSISTENCY,
-                        RequestResolver.TIMEOUT));
+                Route.post("/query", this::find, CONSISTENCY, TIMEOUT),
+                Route.post("/query/count", this::count, CONSISTENCY, TIMEOUT),
+                Route.post("/query/delete", this::delete, TIMEOUT),
+                Route.post("/query/explain", this::explain, CONSISTENCY, TIMEOUT));
     }
 
     private Answer find(Exchange exchange) {

@@ -1,5 +1,7 @@
 package concord.web;
 
+import static concord.web.RequestResolver.TIMEOUT;
+
 import concord.core.Concord;
 import concord.core.Store;
 import concord.core.Txn;
@@ -21,7 +23,7 @@ final class TxnRoutes {
     }
 
     List<Route> routes() {
-        return List.of(Route.post("/txn", this::txn, RequestResolver.TIMEOUT));
+        return List.of(Route.post("/txn", this::txn, TIMEOUT));
     }
 
     private Answer txn(Exchange exchange) {

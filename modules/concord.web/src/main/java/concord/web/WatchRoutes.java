@@ -1,5 +1,6 @@
 package concord.web;
 
+import static concord.web.RequestResolver.CONSISTENCY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import concord.core.Change;
@@ -53,7 +54,7 @@ final class WatchRoutes {
                         FROM_REVISION,
                         TYPES,
                         PATTERN,
-                        RequestResolver.CONSISTENCY));
+                        CONSISTENCY));
     }
 
     /// Starts a watch. An `EventSource` reconnects when a stream ends, but not after an error
