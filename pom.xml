@@ -57,8 +57,8 @@
     <ratis.version>3.3.0</ratis.version>
     <re2j.version>1.8</re2j.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <!-- The official OTLP messages: tests/system only. -->
-    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
+    <!-- The official OTLP messages, for a test. Newer ones need a newer protobuf. -->
+    <opentelemetry.proto.version>1.7.0-alpha</opentelemetry.proto.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <protobuf.version>4.31.1</protobuf.version>

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Value;
+import concord.testkit.Await;
 import concord.testkit.Served;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +67,10 @@ class EndpointsTest {
     void theSchemeMayBeInCapitals() {
         try (Concord concord = Concord.inMemory();
                 Served served = Served.over(concord);
-                Client client = Client.connect(served.address().toUpperCase(Locale.ROOT))) {
+                Client client =
+                        Client.builder(served.address().toUpperCase(Locale.ROOT))
+                                .timeout(Await.PATIENCE)
+                                .connect()) {
             assertTrue(client.status().ready());
         }
     }

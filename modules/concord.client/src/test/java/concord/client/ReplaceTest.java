@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import concord.core.Concord;
 import concord.core.Member;
 import concord.core.Settings;
+import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.Served;
 import concord.testkit.TestCluster;
@@ -49,7 +50,8 @@ class ReplaceTest {
                             () -> Concord.open(settings), Thread::startVirtualThread);
             long before = leader.status().commitIndex();
             try (Served served = Served.over(leader);
-                    Client client = Client.connect(served.address())) {
+                    Client client =
+                            Client.builder(served.address()).timeout(Await.PATIENCE).connect()) {
                 client.cluster().replace(dead, "n4", address);
                 try (Concord _ = opening.join()) {
                     assertEquals(before + 2, leader.status().commitIndex(), "joint, then new");

@@ -197,7 +197,12 @@ class SamplesIT {
                                         ofPlugins,
                                         ofPlugins));
         Path java = Shop.jdk21();
-        return "export MAVEN_OPTS=\"-XX:TieredStopAtLevel=1 $MAVEN_OPTS\" JAVA_HOME="
+        // Java 21 rejects one of the options that ./build has set.
+        String options =
+                System.getenv().getOrDefault("MAVEN_OPTS", "").replaceAll("--sun-misc\\S+", "");
+        return "export MAVEN_OPTS='"
+                + options
+                + "' JAVA_HOME="
                 + java
                 + "; "
                 + command.replace("mvn ", "mvn -B -s " + settings + " ")

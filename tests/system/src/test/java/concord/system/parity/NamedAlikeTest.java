@@ -17,6 +17,7 @@ import concord.core.spi.OperationCall;
 import concord.core.spi.OperationKind;
 import concord.core.spi.OperationObserver;
 import concord.core.spi.Surroundings;
+import concord.testkit.Await;
 import concord.testkit.Served;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +87,8 @@ class NamedAlikeTest {
         try (Concord concord =
                         Concord.inMemory(Settings.defaults(), List.of(served), Surroundings.REAL);
                 Served server = Served.over(concord);
-                Client client = Client.connect(server.address())) {
+                Client client =
+                        Client.builder(server.address()).timeout(Await.PATIENCE).connect()) {
             write(client.store());
         }
         assertEquals(EXPECTED, served.seen);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Settings;
+import concord.testkit.Await;
 import concord.testkit.Served;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -76,7 +77,7 @@ class SameResultsTest {
                     Concord byGrpc = member();
                     Served http = Served.over(byHttp);
                     Served grpc = Served.over(byGrpc)) {
-                Client client = Client.connect(grpc.address());
+                Client client = Client.builder(grpc.address()).timeout(Await.PATIENCE).connect();
                 Map<String, Driver> drivers = new LinkedHashMap<>();
                 drivers.put("embedded", new StoreDriver(embedded.store(), () -> {}));
                 drivers.put("HTTP", new HttpDriver(http.address()));
