@@ -132,7 +132,7 @@
     <golden.update>false</golden.update>
     <compiler.lint>all</compiler.lint>
     <compiler.proc>none</compiler.proc>
-    <!-- Error Prone and NullAway take longer than the compiler: they run with -Plong or -Dlint. -->
+    <!-- Error Prone and NullAway take longer than the compiler: they run with -Dlint. -->
     <compiler.checks>-XDcompilePolicy=simple</compiler.checks>
     <compiler.errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=concord,example -XepOpt:NullAway:JSpecifyMode=true -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</compiler.errorprone>
     <!-- Filled in by JaCoCo; empty when it is skipped. -->
@@ -610,7 +610,6 @@
       <properties>
         <tests.groups>long | system</tests.groups>
         <tests.excluded/>
-        <compiler.checks>${compiler.errorprone}</compiler.checks>
         <stress.skip>false</stress.skip>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
@@ -628,6 +627,31 @@
       <properties>
         <compiler.checks>${compiler.errorprone}</compiler.checks>
       </properties>
+      <build>
+        <plugins>
+          <!-- Without its list of sources, the compiler also checks classes that are up to date. -->
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recompile</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The development loop: `./build -q -Dquick -pl modules/concord.core -am test`. -->
     <profile>
