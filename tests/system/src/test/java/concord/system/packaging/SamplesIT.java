@@ -196,17 +196,11 @@ class SamplesIT {
                                         repository.formatted("test", published.toUri(), "true"),
                                         ofPlugins,
                                         ofPlugins));
-        Path java = Shop.jdk21();
-        // Java 21 rejects one of the options that ./build has set.
-        String options =
-                System.getenv().getOrDefault("MAVEN_OPTS", "").replaceAll("--sun-misc\\S+", "");
-        return "export MAVEN_OPTS='"
-                + options
-                + "' JAVA_HOME="
-                + java
+        return "export MAVEN_OPTS=\"-XX:TieredStopAtLevel=1 $MAVEN_OPTS\" JAVA_HOME="
+                + System.getProperty("java.home")
                 + "; "
                 + command.replace("mvn ", "mvn -B -s " + settings + " ")
-                        .replace("java ", java.resolve("bin/java") + " ");
+                        .replace("java ", Shop.jdk21().resolve("bin/java") + " ");
     }
 
     private static void everyJarIsAModule(Path modules) {

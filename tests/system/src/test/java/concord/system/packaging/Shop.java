@@ -32,7 +32,7 @@ final class Shop implements AutoCloseable {
         this.port = port;
     }
 
-    /// The JDK that the samples are built and run on.
+    /// The JDK that the samples run on.
     static Path jdk21() {
         return Path.of(requireNonNull(System.getenv("JAVA21_HOME"), "set JAVA21_HOME to a JDK 21"));
     }
