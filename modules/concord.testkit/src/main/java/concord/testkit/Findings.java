@@ -9,7 +9,7 @@ import java.util.List;
 /// @param undecided descriptions of the parts that the check could not decide
 public record Findings(List<String> violations, List<String> undecided) {
 
-    private static final int TOLD = 20;
+    private static final int SHOWN = 20;
 
     /// Keeps copies.
     public Findings {
@@ -48,8 +48,8 @@ public record Findings(List<String> violations, List<String> undecided) {
     public String toString() {
         List<String> lines = new ArrayList<>();
         lines.add(violations.size() + " violations, " + undecided.size() + " undecided");
-        violations.stream().limit(TOLD).forEach(lines::add);
-        undecided.stream().limit(TOLD).map(it -> "undecided: " + it).forEach(lines::add);
+        violations.stream().limit(SHOWN).forEach(lines::add);
+        undecided.stream().limit(SHOWN).map(it -> "undecided: " + it).forEach(lines::add);
         return String.join("\n", lines);
     }
 }

@@ -5,9 +5,12 @@ import concord.testkit.History.Outcome;
 import concord.testkit.Linearizability.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,7 +24,7 @@ import java.util.stream.Stream;
 /// keys. Both assume that no two writes share a revision, which the latter verifies.
 public final class Histories {
 
-    private static final int TOLD = 6;
+    private static final int SHOWN = 6;
 
     private Histories() {}
 
@@ -56,50 +59,65 @@ public final class Histories {
         StoreModel model = StoreModel.of(all);
         groups(all)
                 .forEach((keys, calls) -> {
-                    Verdict<Ask, Answer> verdict = Linearizability.check(model, calls, limit);
+                    var origins = new IdentityHashMap<Linearizability.Call<Ask, Answer>, Call>();
+                    List<Linearizability.Call<Ask, Answer>> timed = new ArrayList<>();
+                    for (Call call : calls) {
+                        timed.add(timed(call));
+                        origins.put(timed.getLast(), call);
+                    }
+                    Verdict<Ask, Answer> verdict = Linearizability.check(model, timed, limit);
                     switch (verdict.decision()) {
                         case LINEARIZABLE -> {}
                         case NOT_LINEARIZABLE ->
                                 violations.add(
-                                        "the calls on "
-                                                + keys
-                                                + " are not linearizable; "
-                                                + told(verdict, calls.size()));
+                                        "the calls on %s are not linearizable; %s"
+                                                .formatted(keys, explain(verdict, origins)));
                         case GAVE_UP ->
                                 undecided.add(
-                                        keys
-                                                + ": more than "
-                                                + limit
-                                                + " configurations; "
-                                                + told(verdict, calls.size()));
+                                        "%s: more than %d configurations; %s"
+                                                .formatted(keys, limit, explain(verdict, origins)));
                     }
                 });
         return new Findings(violations, undecided);
     }
 
-    private static String told(Verdict<Ask, Answer> verdict, int calls) {
+    /// Describes where a search got stuck, with one call per line.
+    private static String explain(
+            Verdict<Ask, Answer> verdict,
+            IdentityHashMap<Linearizability.Call<Ask, Answer>, Call> origins) {
         List<Linearizability.Call<Ask, Answer>> order = verdict.order();
-        return order.size()
-                + " of "
-                + calls
-                + " calls could be ordered, ending with "
-                + order.subList(Math.max(0, order.size() - TOLD), order.size())
-                + "; none of these can follow: "
-                + verdict.stuck();
+        StringBuilder text = new StringBuilder();
+        text.append(
+                order.size() + " of " + origins.size() + " calls could be ordered, ending with");
+        order.stream()
+                .skip(Math.max(0, order.size() - SHOWN))
+                .map(origins::get)
+                .forEach(call -> text.append(line(call)));
+        text.append("\n  none of these can follow:");
+        verdict.stuck().stream().map(origins::get).forEach(call -> text.append(line(call)));
+        return text.toString();
+    }
+
+    private static String line(Call call) {
+        return String.format(
+                Locale.ROOT,
+                "\n    client %d, %.3f..%.3f ms: %s -> %s",
+                call.client(),
+                call.start() / 1e6,
+                call.end() / 1e6,
+                call.ask(),
+                Objects.toString(call.answer(), "no answer"));
     }
 
     /// Groups the calls to linearize by the keys that they share.
-    private static Map<String, List<Linearizability.Call<Ask, Answer>>> groups(List<Call> calls) {
+    private static Map<String, List<Call>> groups(List<Call> calls) {
         Groups groups = new Groups();
         List<Call> ordered = calls.stream().filter(Histories::hasPlace).toList();
         ordered.forEach(call -> groups.join(call.ask()));
-        Map<String, List<Linearizability.Call<Ask, Answer>>> found = new TreeMap<>();
+        Map<String, List<Call>> found = new TreeMap<>();
         for (Call call : ordered) {
-            String key = first(call.ask());
-            ways(call)
-                    .forEach(each ->
-                            found.computeIfAbsent(groups.of(key), absent -> new ArrayList<>())
-                                    .add(timed(each)));
+            found.computeIfAbsent(groups.of(first(call.ask())), absent -> new ArrayList<>())
+                    .addAll(ways(call));
         }
         return found;
     }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class WatchCheck {
 
     /// A change and the source that reported it.
-    private record Told(Event event, String by) {}
+    private record Reported(Event event, String by) {}
 
     private final List<WatchLog> logs;
     private final List<String> violations = new ArrayList<>();
 
     /// Everything that is known of each revision, by key.
-    private final SortedMap<Long, Map<String, Told>> known = new TreeMap<>();
+    private final SortedMap<Long, Map<String, Reported>> known = new TreeMap<>();
 
     private WatchCheck(List<WatchLog> logs) {
         this.logs = logs;
@@ -55,6 +56,37 @@ public final class WatchCheck {
         return check.run();
     }
 
+    /// Checks that replaying a watcher's events yields a state. The watch must have begun before
+    /// any of its keys existed, and must have reached the revision of that state.
+    ///
+    /// @param state the entries by key; keys that the watch does not cover are ignored
+    public static Findings checkReplay(WatchLog log, Map<String, Answer.Found> state) {
+        Map<String, Answer.Found> replayed = new HashMap<>();
+        for (Stretch stretch : log.stretches()) {
+            for (Batch batch : stretch.batches()) {
+                for (Event event : batch.events()) {
+                    replayed.remove(event.key());
+                    event.value()
+                            .map(value -> new Answer.Found(value, batch.revision()))
+                            .ifPresent(entry -> replayed.put(event.key(), entry));
+                }
+            }
+        }
+        Set<String> keys = new TreeSet<>(replayed.keySet());
+        state.keySet().stream().filter(log::wants).forEach(keys::add);
+        List<String> violations = new ArrayList<>();
+        for (String key : keys) {
+            String actual = Objects.toString(state.get(key), "nothing");
+            String implied = Objects.toString(replayed.get(key), "nothing");
+            if (!actual.equals(implied)) {
+                violations.add(
+                        "%s holds %s, but the events of %s imply %s"
+                                .formatted(key, actual, log.name(), implied));
+            }
+        }
+        return new Findings(violations, List.of());
+    }
+
     private Findings run() {
         logs.forEach(this::checkOrder);
         logs.forEach(this::checkContent);
@@ -67,20 +99,20 @@ public final class WatchCheck {
         if (revision == Answer.NO_REVISION) {
             return;
         }
-        Map<String, Told> written = new HashMap<>();
+        Map<String, Reported> written = new HashMap<>();
         Map<String, Integer> times = new HashMap<>();
         WrittenByRevision.effects(
                 call,
                 (key, value) -> {
                     Change.Type type = value.isPresent() ? Change.Type.PUT : Change.Type.DELETE;
-                    written.put(key, new Told(new Event(type, key, value), "what was written"));
+                    written.put(key, new Reported(new Event(type, key, value), "what was written"));
                     times.merge(key, 1, Integer::sum);
                 });
         // A key put and deleted in one transaction changes only if it existed before.
         written.values()
-                .removeIf(told ->
-                        told.event.type() == Change.Type.DELETE
-                                && times.getOrDefault(told.event.key(), 0) > 1);
+                .removeIf(reported ->
+                        reported.event.type() == Change.Type.DELETE
+                                && times.getOrDefault(reported.event.key(), 0) > 1);
         known.computeIfAbsent(revision, absent -> new HashMap<>()).putAll(written);
     }
 
@@ -124,8 +156,8 @@ public final class WatchCheck {
             add(log, revision, "received a put without a value or a removal with one: " + event);
             return false;
         }
-        @Nullable Told told = known.getOrDefault(revision, Map.of()).get(event.key());
-        if (told != null || event.type() == Change.Type.EXPIRE) {
+        @Nullable Reported reported = known.getOrDefault(revision, Map.of()).get(event.key());
+        if (reported != null || event.type() == Change.Type.EXPIRE) {
             return false;
         }
         @Nullable Call writer = writes.at(revision);
@@ -188,21 +220,24 @@ public final class WatchCheck {
     private void checkContent(WatchLog log) {
         for (Stretch stretch : log.stretches()) {
             for (Batch batch : stretch.batches()) {
-                Map<String, Told> all =
+                Map<String, Reported> all =
                         known.computeIfAbsent(batch.revision(), absent -> new HashMap<>());
                 for (Event event : batch.events()) {
-                    @Nullable Told other =
-                            all.putIfAbsent(event.key(), new Told(event, log.name()));
+                    @Nullable Reported other =
+                            all.putIfAbsent(event.key(), new Reported(event, log.name()));
                     if (other != null && !other.event.equals(event)) {
-                        add(log, batch.revision(), "received " + event + ", but " + told(other));
+                        add(
+                                log,
+                                batch.revision(),
+                                "received " + event + ", but " + describe(other));
                     }
                 }
             }
         }
     }
 
-    private static String told(Told told) {
-        return told.by + " has " + told.event;
+    private static String describe(Reported reported) {
+        return reported.by + " has " + reported.event;
     }
 
     private void checkComplete(WatchLog log) {
@@ -224,11 +259,11 @@ public final class WatchCheck {
     }
 
     private void checkComplete(
-            WatchLog log, long revision, Map<String, Told> all, List<Event> events) {
-        for (Told told : all.values()) {
-            String key = told.event.key();
+            WatchLog log, long revision, Map<String, Reported> all, List<Event> events) {
+        for (Reported reported : all.values()) {
+            String key = reported.event.key();
             if (log.wants(key) && events.stream().noneMatch(it -> it.key().equals(key))) {
-                add(log, revision, "missed " + key + ", but " + told(told));
+                add(log, revision, "missed " + key + ", but " + describe(reported));
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Histories whose answer is known, by the name of what went right or wrong in them.
+/// Checks histories with known verdicts.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HistoriesTest {
 
@@ -65,7 +65,7 @@ class HistoriesTest {
     }
 
     @Test
-    void whatWasWrittenIsRead() {
+    void readsReturnWrittenValues() {
         right();
         right(absent(0, 1), put(2, 3, "1", 1), get(4, 5, "1", 1), delete(6, 7, 2), absent(8, 9));
         right(put(0, 9, "1", 2), put(0, 9, "2", 1), get(10, 11, "1", 2));
@@ -83,6 +83,20 @@ class HistoriesTest {
     void aLostWrite() {
         wrong(put(0, 1, "1", 1), absent(2, 3));
         wrongByOrder(put(0, 1, "1", 1), swap(2, 3, When.ABSENT, "2", new Answer.Wrote(2)));
+    }
+
+    @Test
+    void aViolationListsOneCallPerLine() {
+        History history = History.of(List.of(put(0, 1_000, "1", 1), absent(2_000_000, 3_000_000)));
+        assertEquals(
+                List.of(
+                        """
+                        the calls on k are not linearizable; 1 of 2 calls could be ordered, ending with
+                            client 0, 0.000..0.001 ms: Put[key=k, value=1, when=Always[]] -> Wrote[revision=1]
+                          none of these can follow:
+                            client 0, 2.000..3.000 ms: Get[key=k] -> Absent[]\
+                        """),
+                Histories.checkOrder(history).violations());
     }
 
     @Test
@@ -159,7 +173,7 @@ class HistoriesTest {
     /// A stale read has no place in the order, so it tells the client the revision, and not the
     /// search.
     @Test
-    void aConditionOfUnknownOutcomeMayHoldAtARevisionThatNobodyToldTheSearch() {
+    void anUnansweredWriteMayRequireAnUnobservedRevision() {
         Call first = Call.unknown(0, 0, new Ask.Put("k", "a"));
         Call seen = call(1, 2, new Ask.StaleGet("k"), new Answer.Found("a", 1));
         When when = new When.At(1);
@@ -180,7 +194,7 @@ class HistoriesTest {
     }
 
     @Test
-    void aTestOfUnknownOutcomeMayHoldAtARevisionThatNobodyToldTheSearch() {
+    void anUnansweredTransactionMayRequireAnUnobservedRevision() {
         Call first = Call.unknown(0, 0, new Ask.Put("k", "a"));
         List<Ask.Test> tests = List.of(new Ask.Test("k", new When.At(1)));
         Ask either =
@@ -276,7 +290,7 @@ class HistoriesTest {
     }
 
     @Test
-    void aTransactionTakesTheBranchThatItsTestsSay() {
+    void theTestsOfATransactionSelectItsBranch() {
         Call first = put(0, 1, "1", 1);
         right(
                 first,
@@ -327,7 +341,7 @@ class HistoriesTest {
     }
 
     @Test
-    void whatIsTooMuchIsUndecidedAndNotRight() {
+    void aSearchThatReachesItsLimitIsUndecidedAndNotClean() {
         List<Call> calls = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             calls.add(put(0, 100, "" + i, 0));

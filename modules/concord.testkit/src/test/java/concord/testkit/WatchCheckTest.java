@@ -1,6 +1,7 @@
 package concord.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,11 +14,12 @@ import concord.testkit.History.Call;
 import concord.testkit.WatchLog.Batch;
 import concord.testkit.WatchLog.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Streams of changes whose answer is known.
+/// Checks watch logs with known verdicts.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WatchCheckTest {
 
@@ -99,7 +101,7 @@ class WatchCheckTest {
     }
 
     @Test
-    void aStreamIsCompleteFromWhereItBeganToWhereItIs() {
+    void aWatchIsCompleteFromItsStartToItsLastEvent() {
         right();
         right(log("w", 1));
         right(log("w", 1, FIRST, SECOND, FOURTH));
@@ -154,7 +156,7 @@ class WatchCheckTest {
     }
 
     @Test
-    void aDeletionThatNobodyAskedForIsFound() {
+    void anUnrequestedDeletionIsFound() {
         right(log("w", 7, batch(7, gone(Change.Type.DELETE, "a"))));
         right(log("w", 7, batch(7, gone(Change.Type.EXPIRE, "b"))));
         wrong("no client requested", log("w", 7, batch(7, gone(Change.Type.DELETE, "b"))));
@@ -198,7 +200,7 @@ class WatchCheckTest {
 
     /// Even a requested write is invalid at a revision that belongs to another call.
     @Test
-    void aRevisionHasNothingThatItsWriterDidNotWrite() {
+    void aRevisionContainsOnlyTheWritesOfOneCall() {
         wrong("which was not written by", log("w", 1, batch(1, put("a", "1"), put("b", "5"))));
         wrong(
                 "which was not written by",
@@ -230,7 +232,7 @@ class WatchCheckTest {
     }
 
     @Test
-    void whoeverBeginsAgainGoesOnOrHearsTheSame() {
+    void aResumedWatchContinuesOrRepeatsTheSameEvents() {
         right(resumed(log("w", 1, FIRST), 2, SECOND, FOURTH));
         right(resumed(log("w", 1, FIRST, SECOND), 1, FIRST, SECOND, FOURTH));
         right(resumed(resumed(log("w", 1, FIRST), 2), 2, SECOND));
@@ -239,7 +241,7 @@ class WatchCheckTest {
     }
 
     @Test
-    void aWatcherHearsOfWhatItWantsAlone() {
+    void aWatcherReceivesOnlyMatchingKeys() {
         WatchLog log = new WatchLog("w", key -> key.equals("a"));
         right(resumed(log, 1, FIRST, batch(4, put("a", "3"))), log("x", 1, FIRST, SECOND, FOURTH));
         wrong("outside its filter", resumed(new WatchLog("w", key -> key.equals("b")), 1, FIRST));
@@ -249,7 +251,21 @@ class WatchCheckTest {
     }
 
     @Test
-    void aLogTellsWhereToGoOn() {
+    void replayingTheEventsYieldsTheState() {
+        WatchLog log = resumed(log("w", 1, FIRST, SECOND), 2, SECOND, FOURTH);
+        Answer.Found a = new Answer.Found("3", 4);
+        assertEquals(Findings.NONE, WatchCheck.checkReplay(log, Map.of("a", a)));
+        assertEquals(
+                List.of("a holds nothing, but the events of w imply " + a),
+                WatchCheck.checkReplay(log, Map.of()).violations());
+        assertFalse(WatchCheck.checkReplay(log, Map.of("a", new Answer.Found("3", 5))).isClean());
+        assertFalse(WatchCheck.checkReplay(log, Map.of("a", a, "b", a)).isClean());
+        WatchLog other = new WatchLog("x", "c"::equals);
+        assertEquals(Findings.NONE, WatchCheck.checkReplay(other, Map.of("a", a)));
+    }
+
+    @Test
+    void aLogKnowsTheRevisionToResumeFrom() {
         WatchLog log = new WatchLog("w");
         assertThrows(IllegalStateException.class, () -> log.receive(FIRST));
         assertEquals(1, log.next());
@@ -261,7 +277,7 @@ class WatchCheckTest {
     }
 
     @Test
-    void watchersOfAStoreAreRight() {
+    void watchersOfARealStorePass() {
         History history = new History();
         WatchLog first = new WatchLog("first");
         WatchLog second = new WatchLog("second", key -> key.startsWith("b"));
