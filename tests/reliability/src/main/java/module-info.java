@@ -4,8 +4,9 @@ import org.jspecify.annotations.NullMarked;
 /// response is checked. Not part of the image.
 @NullMarked
 module concord.reliability {
-    requires com.fasterxml.jackson.databind; // what the agent beside a member speaks
-    requires concord.testkit; // decides whether a history is linearizable
+    requires com.fasterxml.jackson.databind; // the agent's protocol
+    requires concord.testkit; // checks histories and watches, and prepares processes
+    requires info.picocli; // the options of a run
     requires io.grpc.netty.shaded; // connects to the etcd port
     requires io.grpc.protobuf; // marshals its messages
     requires io.grpc.stub; // makes its calls
@@ -13,4 +14,6 @@ module concord.reliability {
 
     opens concord.etcd.pb to
             com.google.protobuf; // prints messages
+    opens concord.reliability to
+            info.picocli; // sets the options
 }

@@ -1,7 +1,6 @@
 package concord.reliability;
 
-import concord.reliability.check.Entry;
-import concord.reliability.check.Legacy;
+import concord.reliability.check.FinalState;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
 import concord.reliability.fault.Fault;
@@ -9,6 +8,7 @@ import concord.reliability.fault.FirstMember;
 import concord.reliability.fault.Scene;
 import concord.reliability.world.Machine;
 import concord.reliability.world.World;
+import concord.testkit.Answer.Found;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import picocli.CommandLine.ParameterException;
 
 /// Runs a cluster under faults and reports.
 public final class Main {
@@ -27,18 +28,18 @@ public final class Main {
 
     /// Runs the test and exits.
     ///
-    /// @param arguments see [Plan#USAGE]
+    /// @param arguments see `--help`
     public static void main(String[] arguments) {
         Path root = Path.of(System.getProperty("reliability.root", ".")).toAbsolutePath();
         if (List.of(arguments).contains("--help")) {
-            IO.println(Plan.USAGE);
+            IO.print(Plan.usage());
             return;
         }
         Plan plan;
         try {
-            plan = Plan.parse(root, List.of(arguments));
-        } catch (IllegalArgumentException e) {
-            IO.println(e.getMessage() + "\n" + Plan.USAGE);
+            plan = Plan.parse(root, arguments);
+        } catch (ParameterException e) {
+            IO.print(e.getMessage() + "\n" + Plan.usage());
             System.exit(2);
             return;
         }
@@ -54,13 +55,13 @@ public final class Main {
             }
             if (plan.sabotage() != Sabotage.EARLY_VOTE && open(world, plan, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
-                    ShownIsDurable.check(world, report, new SplittableRandom(plan.seed()));
+                    VisibleIsDurable.check(world, report, new SplittableRandom(plan.seed()));
                 }
                 periods(world, plan, report);
             }
             world.failedAssertions().forEach(report::anomaly);
         }
-        report.sumUp(plan);
+        report.printSummary(plan);
         return report.isClean();
     }
 
@@ -89,7 +90,7 @@ public final class Main {
     private static void rebuildFirstMember(World world, Plan plan, Report report) {
         Probe probe = new Probe(world.machines());
         Scene scene = plan.scene(world, probe, report, new SplittableRandom(plan.seed()));
-        new FirstMember(scene, plan.sabotage() == Sabotage.EARLY_VOTE).play();
+        new FirstMember(scene, plan.sabotage() == Sabotage.EARLY_VOTE).run();
     }
 
     private static boolean open(World world, Plan plan, Report report) {
@@ -111,8 +112,8 @@ public final class Main {
             }
         }
         // Disable fsync only now: a cluster that was never formed durably proves nothing.
-        boolean lies = plan.sabotage() == Sabotage.NO_FSYNC;
-        world.machines().forEach(machine -> machine.lyingDisk(lies));
+        boolean skipsSyncs = plan.sabotage() == Sabotage.NO_FSYNC;
+        world.machines().forEach(machine -> machine.skipSyncs(skipsSyncs));
         report.event("all members serve");
         return true;
     }
@@ -121,7 +122,7 @@ public final class Main {
         SplittableRandom random = new SplittableRandom(plan.seed());
         Probe probe = new Probe(world.machines());
         Schedule schedule = new Schedule(plan);
-        List<Legacy> legacies = new ArrayList<>();
+        List<FinalState> states = new ArrayList<>();
         Duration all = Duration.ofSeconds(plan.seconds());
         Duration period = all.compareTo(LONGEST_PERIOD) < 0 ? all : LONGEST_PERIOD;
         long end = System.nanoTime() + all.toNanos();
@@ -133,28 +134,29 @@ public final class Main {
             report.event("period " + number + ": " + faults);
             new Period(world, plan, report, probe, number, random.split())
                     .run(faults)
-                    .ifPresent(legacies::add);
+                    .ifPresent(states::add);
             world.failedAssertions().forEach(report::anomaly);
             if (plan.sabotage() != Sabotage.NONE && !report.isClean()) {
                 return;
             }
         }
-        readAgain(legacies, world, probe, report);
+        readAgain(states, world, probe, report);
     }
 
     /// Reads all keys of all periods once more, through one member.
-    private static void readAgain(List<Legacy> legacies, World world, Probe probe, Report report) {
-        for (Legacy legacy : legacies) {
-            Optional<Map<String, Entry>> now = Optional.empty();
+    private static void readAgain(
+            List<FinalState> states, World world, Probe probe, Report report) {
+        for (FinalState state : states) {
+            Optional<Map<String, Found>> now = Optional.empty();
             for (Machine machine : world.machines()) {
-                now = now.or(() -> probe.list(machine, legacy.prefix()));
+                now = now.or(() -> probe.list(machine, state.prefix()));
             }
             if (now.isEmpty()) {
                 report.anomaly("no member answers at the end");
                 return;
             }
-            legacy.check(now.get()).forEach(report::anomaly);
+            state.check(now.get()).forEach(report::anomaly);
         }
-        report.event("reread the keys of " + legacies.size() + " periods");
+        report.event("reread the keys of " + states.size() + " periods");
     }
 }

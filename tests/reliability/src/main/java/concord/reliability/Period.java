@@ -1,19 +1,10 @@
 package concord.reliability;
 
-import concord.reliability.check.Entry;
-import concord.reliability.check.Histories;
-import concord.reliability.check.IndeterminateWrites;
-import concord.reliability.check.Legacy;
-import concord.reliability.check.Lifetimes;
-import concord.reliability.check.LostWrites;
-import concord.reliability.check.Recorded;
+import static concord.reliability.check.PeriodCheck.HARNESS;
+
+import concord.reliability.check.FinalState;
+import concord.reliability.check.PeriodCheck;
 import concord.reliability.check.Recording;
-import concord.reliability.check.Recording.Mortal;
-import concord.reliability.check.Revisions;
-import concord.reliability.check.SecondOpinion;
-import concord.reliability.check.Stream;
-import concord.reliability.check.Streams;
-import concord.reliability.check.Tenures;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Waiting;
 import concord.reliability.client.Workload;
@@ -21,10 +12,12 @@ import concord.reliability.fault.Fault;
 import concord.reliability.fault.Injector;
 import concord.reliability.world.Machine;
 import concord.reliability.world.World;
-import concord.testkit.Findings;
+import concord.testkit.Answer.Found;
+import concord.testkit.Answer.Wrote;
+import concord.testkit.Ask;
+import concord.testkit.History.Call;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// history.
 final class Period {
 
-    private static final int SHOWN = 3;
     private static final Duration CALM = Duration.ofSeconds(2);
     private static final Duration OPENING = Duration.ofMinutes(2);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -68,7 +60,7 @@ final class Period {
     /// Runs the period.
     ///
     /// @return its final state, if that could be read
-    Optional<Legacy> run(List<Fault> faults) {
+    Optional<FinalState> run(List<Fault> faults) {
         Optional<Long> from = marker("begin");
         if (from.isEmpty()) {
             report.anomaly("no member accepted a write before the period");
@@ -84,19 +76,18 @@ final class Period {
                         report.tally(),
                         random.split());
         Waiting.pass(CALM);
-        if (!Waiting.until(workload::isUnderWay, OPENING)) {
+        if (!Waiting.until(workload::haveAllWritten, OPENING)) {
             report.anomaly("a client could not write before the faults began");
         }
         inject(faults);
         awaitService();
-        long serving = System.nanoTime();
+        long serving = recording.now();
         Waiting.pass(CALM);
         if (!Waiting.until(() -> workload.wereAllGrantedAfter(serving), PATIENCE)) {
             report.anomaly("a lock or an election has no new holder after the faults");
         }
-        workload.stopAsking();
-        return check(
-                workload, from.get(), faults.stream().anyMatch(it -> it.kind().overrunsHistory()));
+        workload.stopWriting();
+        return check(workload, faults.stream().anyMatch(it -> it.kind().overrunsHistory()));
     }
 
     private void inject(List<Fault> faults) {
@@ -111,7 +102,7 @@ final class Period {
             } else {
                 report.event("did not take hold: " + fault);
             }
-            if (!fault.kind().isPlay()) {
+            if (!fault.kind().isScenario()) {
                 Waiting.pass(fault.length());
             }
             boolean nextJoins = i + 1 < faults.size() && faults.get(i + 1).joins();
@@ -121,27 +112,40 @@ final class Period {
                 }
                 report.event("healed");
                 Waiting.pass(fault.rest());
-                raiseTheDead();
+                restartMembers();
             }
         }
     }
 
+    /// Writes a key that marks the beginning or the end of the period, through every member.
+    ///
+    /// @return the last acknowledged revision
     private Optional<Long> marker(String name) {
-        List<Long> revisions = new ArrayList<>();
-        Waiting.until(
+        return Waiting.forValue(
                 () -> {
+                    Optional<Long> last = Optional.empty();
                     for (Machine machine : world.machines()) {
-                        String value = prefix + name + ++markers;
-                        probe.put(machine, prefix + name, value).ifPresent(revisions::add);
+                        Optional<Long> revision = put(machine, prefix + name, name + ++markers);
+                        last = revision.isPresent() ? revision : last;
                     }
-                    return !revisions.isEmpty();
+                    return last;
                 },
                 PATIENCE);
-        return revisions.isEmpty() ? Optional.empty() : Optional.of(revisions.getLast());
+    }
+
+    private Optional<Long> put(Machine machine, String key, String value) {
+        Ask ask = new Ask.Put(key, value);
+        long start = recording.now();
+        Optional<Long> revision = probe.put(machine, key, value);
+        long end = recording.now();
+        recording.add(
+                revision.map(it -> Call.answered(HARNESS, start, end, ask, new Wrote(it)))
+                        .orElse(Call.unknown(HARNESS, start, ask)));
+        return revision;
     }
 
     /// Restarts dead members. A member may exit only if it was killed or its disk failed.
-    private void raiseTheDead() {
+    private void restartMembers() {
         for (Machine machine : world.machines()) {
             if (machine.endedByItself()) {
                 report.anomaly(machine.name() + " exited unexpectedly\n" + machine.lastLines());
@@ -153,7 +157,7 @@ final class Period {
     /// Waits for restarted JVMs to open, then requires all members to serve within seconds.
     private void awaitService() {
         long healed = System.nanoTime();
-        raiseTheDead();
+        restartMembers();
         for (Machine machine : world.machines()) {
             if (!probe.opens(machine, OPENING)) {
                 report.anomaly(machine.name() + " does not open\n" + machine.lastLines());
@@ -176,73 +180,54 @@ final class Period {
                         .formatted((open - healed) / 1_000_000, took.toMillis()));
     }
 
-    private Optional<Legacy> check(Workload workload, long from, boolean mayCompact) {
-        awaitDeaths();
+    private Optional<FinalState> check(Workload workload, boolean mayCompact) {
+        awaitExpiry();
         Optional<Long> upTo = marker("end");
         if (upTo.isEmpty()) {
             report.anomaly("no member accepted a write after the period");
         }
         long end = upTo.orElse(0L);
-        boolean heard = Waiting.until(() -> workload.heard(end), PATIENCE);
-        if (!heard) {
+        if (!Waiting.until(() -> workload.haveWatched(end), PATIENCE)) {
             report.anomaly("a watch did not reach revision " + end);
         }
-        List<Stream> streams = workload.stopWatching();
-        streams.stream()
-                .filter(Stream::isCompacted)
-                .map(it -> it.name() + " was told that its next revision is compacted")
+        workload.stopWatching();
+        recording.watches().stream()
+                .filter(Recording.Watch::isCompacted)
+                .map(it -> it.log().name() + " ended because its next revision is compacted")
                 .forEach(mayCompact ? report::event : report::anomaly);
-        List<Recorded> calls = recording.calls();
-        Optional<Map<String, Entry>> last = readBack();
-        int histories = 0;
-        if (last.isPresent()) {
-            LostWrites.check(calls, last.get()).forEach(report::anomaly);
-            Histories.Found found =
-                    Histories.check(IndeterminateWrites.known(calls, streams), last.get());
-            found.faults().forEach(report::anomaly);
-            histories = found.checked();
-            List<Mortal> mortals = heard && end > 0 ? recording.mortals() : List.of();
-            Streams.check(streams, calls, mortals, last.get(), end).forEach(report::anomaly);
-        }
-        Revisions.check(calls).forEach(report::anomaly);
-        Lifetimes.check(recording, streams).forEach(report::anomaly);
-        Tenures.check(recording.tenures()).forEach(report::anomaly);
-        Findings second = SecondOpinion.check(calls, streams, from, prefix);
-        second.violations().stream().limit(SHOWN).forEach(report::anomaly);
-        report.undecided(second.undecided());
-        report.tally().scandals().forEach(report::anomaly);
+        Optional<Map<String, Found>> last = readBack();
+        PeriodCheck.check(recording, last).forEach(report::anomaly);
+        report.tally().takeUnexpected().forEach(report::anomaly);
+        int calls = recording.calls().size();
+        report.period(calls);
+        report.event("checked %,d calls and %,d revisions".formatted(calls, recording.revisions()));
         compareStates();
-        report.period(histories);
-        report.event(
-                "checked %,d calls in %,d histories, and %,d revisions heard"
-                        .formatted(calls.size(), histories, streams.getFirst().steps().size()));
-        return last.map(it -> new Legacy(prefix, it, recording));
+        return last.map(it -> new FinalState(prefix, it, recording));
     }
 
     /// Waits for expired keys to be removed, which must happen once there is a leader.
-    private void awaitDeaths() {
-        String mortals = prefix + "mortal/";
+    private void awaitExpiry() {
+        String keys = prefix + Workload.TTL_KEYS;
         Machine any = world.machines().getFirst();
         if (!Waiting.until(
-                () -> probe.list(any, mortals).filter(Map::isEmpty).isPresent(), PATIENCE)) {
-            report.anomaly(
-                    "keys with a TTL of seconds have not expired: " + probe.list(any, mortals));
+                () -> probe.list(any, keys).filter(Map::isEmpty).isPresent(), PATIENCE)) {
+            report.anomaly("keys with a TTL of seconds have not expired: " + probe.list(any, keys));
         }
     }
 
     /// Reads the final state and checks that all responding members agree.
-    private Optional<Map<String, Entry>> readBack() {
-        @Nullable Map<String, Entry> first = null;
+    private Optional<Map<String, Found>> readBack() {
+        @Nullable Map<String, Found> first = null;
         String shown = "";
         for (Machine machine : world.machines()) {
-            Optional<Map<String, Entry>> entries = probe.list(machine, prefix);
+            Optional<Map<String, Found>> entries = probe.list(machine, prefix);
             if (entries.isEmpty()) {
                 report.anomaly(machine.name() + " does not answer after the period");
             } else if (first == null) {
                 first = entries.get();
                 shown = machine.name();
             } else if (!entries.get().equals(first)) {
-                report.anomaly(machine.name() + " shows other entries than " + shown);
+                report.anomaly(machine.name() + " has different entries from " + shown);
             }
         }
         if (first == null) {
@@ -254,11 +239,11 @@ final class Period {
     private void compareStates() {
         int members = world.machines().size();
         if (members == 1) {
-            return; // it has nobody to compare with
+            return; // there is no other state
         }
         Machine any = world.machines().getFirst();
         Optional<Map<String, String>> hashes =
-                Waiting.forSome(
+                Waiting.forValue(
                         () -> probe.hashes(any).filter(it -> it.size() == members), PATIENCE);
         if (hashes.isEmpty()) {
             report.anomaly("not all members reported their state hash: " + probe.hashes(any));

@@ -8,16 +8,16 @@ import concord.reliability.world.World;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// The options of a run.
 ///
@@ -41,93 +41,76 @@ record Plan(
         Sabotage sabotage,
         int serveWithinSeconds) {
 
-    static final String USAGE =
-            """
-            tests/reliability/run [OPTION]...
-              --seed N              random seed; printed at the start
-              --minutes M           duration, or --seconds S (default: 5 minutes)
-              --members N           cluster size, 1 to 7 (default: 3)
-              --only LIST           faults to draw from, such as slow,flip (default: all)
-              --image DIR           image to run (default: jlink/target/image)
-              --other-image DIR     a second build, for the fault 'build'
-              --sabotage WHAT       a bug that must make the run fail:
-                                    %s
-              --directory DIR       data root, emptied first (default: tests/reliability/target/world)
-              --serve-within S      time for all members to serve once all are open (default: 20)
-              --help                show this help
-            Faults:
-            %s
-            Exit codes: 0 no anomalies, 1 anomalies found, 2 usage or environment error.\
-            """
-                    .formatted(names(Sabotage.values()), meanings());
+    @Command(
+            name = "tests/reliability/run",
+            separator = " ",
+            sortOptions = false,
+            abbreviateSynopsis = true,
+            usageHelpWidth = 100)
+    private static final class Options {
+        @Option(names = "--seed", description = "random seed; printed at the start")
+        long seed = System.nanoTime() & 0xff_ffffL;
 
-    private static String names(Enum<?>[] constants) {
-        return Arrays.stream(constants).map(Plan::name).collect(Collectors.joining(","));
+        @Option(names = "--minutes", description = "duration (default: 5)")
+        long minutes = 5;
+
+        @Option(names = "--seconds", description = "duration, in place of --minutes")
+        Optional<Long> seconds = Optional.empty();
+
+        @Option(names = "--members", description = "cluster size, 1 to 7 (default: 3)")
+        int members = 3;
+
+        @Option(names = "--only", split = ",", description = "faults to draw from (default: all)")
+        List<FaultKind> fault = List.of(FaultKind.values());
+
+        @Option(names = "--image", description = "image to run (default: jlink/target/image)")
+        Optional<Path> image = Optional.empty();
+
+        @Option(names = "--other-image", description = "a second build, for the fault 'build'")
+        Optional<Path> otherImage = Optional.empty();
+
+        @Option(names = "--sabotage", description = "a bug to plant: ${COMPLETION-CANDIDATES}")
+        Sabotage bug = Sabotage.NONE;
+
+        @Option(names = "--directory", description = "emptied first (default: " + WORLD + ")")
+        Optional<Path> directory = Optional.empty();
+
+        @Option(
+                names = "--serve-within",
+                description = "seconds from open to serving (default: 20)")
+        int limit = 20;
     }
 
-    private static String meanings() {
-        return Arrays.stream(FaultKind.values())
-                .map(kind -> "  %-21s %s".formatted(kind, kind.meaning()))
-                .collect(Collectors.joining("\n"));
-    }
+    private static final String WORLD = "tests/reliability/target/world";
 
-    private static String name(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    static String usage() {
+        return new CommandLine(new Options()).getUsageMessage()
+                + Arrays.stream(FaultKind.values())
+                        .map(kind -> "  %-14s %s\n".formatted(kind, kind.meaning()))
+                        .collect(Collectors.joining("", "Faults:\n", ""))
+                + "Exit codes: 0 no anomalies, 1 anomalies found, 2 usage or environment error.\n";
     }
 
     /// Parses the command line.
     ///
-    /// @throws IllegalArgumentException if it is invalid
-    static Plan parse(Path root, List<String> arguments) {
-        long seed = System.nanoTime() & 0xff_ffffL;
-        long seconds = 300;
-        int members = 3;
-        Set<FaultKind> faults = EnumSet.allOf(FaultKind.class);
-        Path image = root.resolve("jlink/target/image");
-        Optional<Path> otherImage = Optional.empty();
-        Path directory = root.resolve("tests/reliability/target/world");
-        Sabotage sabotage = Sabotage.NONE;
-        int within = 20;
-        Deque<String> left = new ArrayDeque<>(arguments);
-        while (!left.isEmpty()) {
-            String option = left.pop();
-            if (left.isEmpty()) {
-                throw new IllegalArgumentException(option + " is unknown or has no value");
-            }
-            String value = left.pop();
-            switch (option) {
-                case "--seed" -> seed = Long.parseLong(value);
-                case "--minutes" -> seconds = 60 * Long.parseLong(value);
-                case "--seconds" -> seconds = Long.parseLong(value);
-                case "--members" -> members = Integer.parseInt(value);
-                case "--only" -> faults = faults(value);
-                case "--image" -> image = Path.of(value).toAbsolutePath();
-                case "--other-image" -> otherImage = Optional.of(Path.of(value).toAbsolutePath());
-                case "--directory" -> directory = Path.of(value).toAbsolutePath();
-                case "--sabotage" -> sabotage = constant(Sabotage.class, value);
-                case "--serve-within" -> within = Integer.parseInt(value);
-                default -> throw new IllegalArgumentException("unknown option " + option);
-            }
-        }
-        if (otherImage.isEmpty()) {
+    /// @throws CommandLine.ParameterException if it is invalid
+    static Plan parse(Path root, String... arguments) {
+        Options options = new Options();
+        new CommandLine(options).setOverwrittenOptionsAllowed(true).parseArgs(arguments);
+        Set<FaultKind> faults = EnumSet.copyOf(options.fault);
+        if (options.otherImage.isEmpty()) {
             faults.remove(FaultKind.BUILD);
         }
         return new Plan(
-                seed, seconds, members, faults, image, otherImage, directory, sabotage, within);
-    }
-
-    private static Set<FaultKind> faults(String list) {
-        Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
-        for (String name : list.split(",", -1)) {
-            if (!name.isBlank()) {
-                faults.add(constant(FaultKind.class, name.strip()));
-            }
-        }
-        return faults;
-    }
-
-    private static <E extends Enum<E>> E constant(Class<E> type, String name) {
-        return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
+                options.seed,
+                options.seconds.orElse(60 * options.minutes),
+                options.members,
+                faults,
+                options.image.orElse(root.resolve("jlink/target/image")).toAbsolutePath(),
+                options.otherImage.map(Path::toAbsolutePath),
+                options.directory.orElse(root.resolve(WORLD)).toAbsolutePath(),
+                options.bug,
+                options.limit);
     }
 
     /// Returns the context for faults.

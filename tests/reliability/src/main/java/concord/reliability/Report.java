@@ -12,8 +12,6 @@ import java.util.TreeMap;
 /// Prints events and anomalies as they occur, and a summary at the end.
 final class Report implements Journal {
 
-    private static final int SHOWN = 3;
-
     private final long start = System.nanoTime();
     private final Tally tally = new Tally();
     private final Map<String, Integer> faults = new TreeMap<>();
@@ -21,19 +19,12 @@ final class Report implements Journal {
     private final List<String> anomalies = new ArrayList<>();
     private final List<Long> recoveries = new ArrayList<>();
     private int periods;
-    private int histories;
-    private int undecided;
+    private long checkedCalls;
     private int stateComparisons;
 
     /// Counts calls.
     Tally tally() {
         return tally;
-    }
-
-    /// Records the histories that the second checker could not decide.
-    void undecided(List<String> texts) {
-        undecided += texts.size();
-        texts.stream().limit(SHOWN).forEach(it -> event("undecided: " + it));
     }
 
     @Override
@@ -61,9 +52,9 @@ final class Report implements Journal {
         recoveries.add(time.toMillis());
     }
 
-    void period(int historiesChecked) {
+    void period(int calls) {
         periods++;
-        histories += historiesChecked;
+        checkedCalls += calls;
     }
 
     void statesCompared() {
@@ -80,7 +71,7 @@ final class Report implements Journal {
     }
 
     /// Prints the summary.
-    void sumUp(Plan plan) {
+    void printSummary(Plan plan) {
         StringBuilder text = new StringBuilder();
         text.append(
                 "%nseed %d, %d members, %d periods, %d s%n"
@@ -103,8 +94,8 @@ final class Report implements Journal {
                                 count("lock granted") + count("reentrant lock granted"),
                                 count("leader granted")));
         text.append(
-                "histories checked %,d, undecided by the second opinion %,d, states compared %,d%n"
-                        .formatted(histories, undecided, stateComparisons));
+                "calls checked %,d, states compared %,d%n"
+                        .formatted(checkedCalls, stateComparisons));
         List<Long> sorted = recoveries.stream().sorted().toList();
         if (!sorted.isEmpty()) {
             text.append(

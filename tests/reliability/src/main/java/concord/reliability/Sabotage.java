@@ -1,5 +1,7 @@
 package concord.reliability;
 
+import java.util.Locale;
+
 /// A deliberate bug that the checkers must detect.
 enum Sabotage {
     /// Nothing.
@@ -13,5 +15,11 @@ enum Sabotage {
     /// Locking a lost lock again succeeds.
     BLIND_REENTRY,
     /// A new member forgets that it has yet to catch up, and stands for election.
-    EARLY_VOTE
+    EARLY_VOTE;
+
+    /// Returns the name used on the command line.
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

@@ -17,7 +17,7 @@ final class Schedule {
     private static final int REST_TO_MILLIS = 4_000;
 
     /// The approximate duration of a scenario, so that a period has one or two.
-    private static final int PLAY_MILLIS = 20_000;
+    private static final int SCENARIO_MILLIS = 20_000;
 
     private final Plan plan;
     private final List<FaultKind> kinds;
@@ -44,7 +44,9 @@ final class Schedule {
             }
             FaultKind kind = undrawn.remove(random.nextInt(undrawn.size()));
             boolean joins =
-                    !faults.isEmpty() && mayMeet(faults.getLast(), kind) && random.nextInt(3) == 0;
+                    !faults.isEmpty()
+                            && mayOverlap(faults.getLast(), kind)
+                            && random.nextInt(3) == 0;
             Fault fault =
                     new Fault(
                             kind,
@@ -54,17 +56,20 @@ final class Schedule {
                             Duration.ofMillis(random.nextInt(REST_TO_MILLIS)),
                             joins);
             faults.add(fault);
-            left -= kind.isPlay() ? PLAY_MILLIS : fault.length().plus(fault.rest()).toMillis();
+            left -=
+                    kind.isScenario()
+                            ? SCENARIO_MILLIS
+                            : fault.length().plus(fault.rest()).toMillis();
         }
         return faults;
     }
 
     /// Whether two faults may overlap. After a full restart only wall clocks can measure the
     /// downtime, so they must be correct then.
-    private static boolean mayMeet(Fault before, FaultKind kind) {
+    private static boolean mayOverlap(Fault before, FaultKind kind) {
         return !before.joins()
-                && !before.kind().isPlay()
-                && !kind.isPlay()
+                && !before.kind().isScenario()
+                && !kind.isScenario()
                 && (before.kind() != FaultKind.CLOCK || isHarmless(kind));
     }
 

@@ -31,7 +31,7 @@ class ReliabilityIT {
     private static final String SERVE_WITHIN = "60";
 
     /// How a run ended.
-    private record End(int code, String said) {}
+    private record End(int code, String output) {}
 
     @TempDir Path directory;
 
@@ -51,14 +51,14 @@ class ReliabilityIT {
                 process.onExit()
                         .completeOnTimeout(process, LIMIT.toSeconds(), TimeUnit.SECONDS)
                         .thenAccept(Process::destroyForcibly);
-        StringBuilder said = new StringBuilder();
+        StringBuilder output = new StringBuilder();
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 IO.println(line);
-                said.append(line).append('\n');
+                output.append(line).append('\n');
             }
         }
-        return new End(process.waitFor(), said.toString());
+        return new End(process.waitFor(), output.toString());
     }
 
     /// Faults that are over in seconds.
@@ -66,35 +66,28 @@ class ReliabilityIT {
 
     @Test
     void nothingIsFoundInAClusterUnderFaults() throws Exception {
-        nothingIsFound("--seconds", "10", "--only", QUICK);
-    }
-
-    private void nothingIsFound(String... arguments) throws Exception {
-        List<String> all =
-                new ArrayList<>(List.of("--members", "3", "--serve-within", SERVE_WITHIN));
-        all.addAll(List.of(arguments));
-        End end = run(all.toArray(String[]::new));
-        assertEquals(0, end.code(), end.said());
-        assertTrue(end.said().contains("reread the keys of"), end.said());
-        assertTrue(end.said().contains("etcd watch revision"), end.said());
-        assertTrue(end.said().contains("reentrant lock granted"), end.said());
+        End end = run("--serve-within", SERVE_WITHIN, "--seconds", "10", "--only", QUICK);
+        assertEquals(0, end.code(), end.output());
+        assertTrue(end.output().contains("reread the keys of"), end.output());
+        assertTrue(end.output().contains("etcd watch revision"), end.output());
+        assertTrue(end.output().contains("reentrant lock granted"), end.output());
         assertTrue(
-                Pattern.compile("etcd (put|delete|bulk|cas|txn) ok").matcher(end.said()).find(),
-                end.said());
+                Pattern.compile("etcd (put|delete|bulk|cas|txn) ok").matcher(end.output()).find(),
+                end.output());
     }
 
     @Test
     @Tag("long")
-    void whatAMemberShowsAfterACrashOutlivesALossOfPower() throws Exception {
+    void anEntryVisibleAfterACrashSurvivesAPowerLoss() throws Exception {
         End end = run("--members", "1", "--seconds", "0");
-        assertEquals(0, end.code(), end.said());
-        assertTrue(end.said().contains("shown after a crash"), end.said());
+        assertEquals(0, end.code(), end.output());
+        assertTrue(end.output().contains("a visible entry survived"), end.output());
     }
 
     @Test
     @Tag("long")
     void readsWithoutABarrierAreFound() throws Exception {
-        finds("not linearizable: ", "no-barrier");
+        finds(" are not linearizable; ", "no-barrier");
     }
 
     @Test
@@ -106,13 +99,8 @@ class ReliabilityIT {
     @Test
     @Tag("long")
     void syncsThatDoNothingAreFound() throws Exception {
-        End end = finds("ANOMALY ", "no-fsync");
-        // Readers may notice the lost write before its writer does.
-        boolean isLost =
-                end.said().contains("ANOMALY lost: ")
-                        || end.said().contains("ANOMALY not linearizable: ");
-        assertTrue(isLost, end.said());
-        assertFalse(end.said().contains("no member answers"), end.said());
+        End end = finds(" are not linearizable; ", "no-fsync");
+        assertFalse(end.output().contains("no member answers"), end.output());
     }
 
     @Test
@@ -138,8 +126,8 @@ class ReliabilityIT {
                         SERVE_WITHIN,
                         "--sabotage",
                         sabotage);
-        assertEquals(1, end.code(), end.said());
-        assertTrue(end.said().contains(what), end.said());
+        assertEquals(1, end.code(), end.output());
+        assertTrue(end.output().contains(what), end.output());
         return end;
     }
 }

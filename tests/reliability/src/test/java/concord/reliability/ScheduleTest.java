@@ -18,7 +18,7 @@ class ScheduleTest {
 
     @Test
     void everyKindComesBeforeAnyIsRepeated() {
-        Plan plan = Plan.parse(Path.of("."), List.of("--members", "3"));
+        Plan plan = Plan.parse(Path.of("."), "--members", "3");
         Schedule schedule = new Schedule(plan);
         Random random = new Random(1);
 

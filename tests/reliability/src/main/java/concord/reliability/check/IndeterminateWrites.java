@@ -1,67 +1,67 @@
 package concord.reliability.check;
 
-import concord.reliability.check.Cells.Told;
-import concord.reliability.check.Stream.Change;
-import concord.reliability.check.Stream.Step;
+import concord.testkit.Answer;
+import concord.testkit.Ask;
+import concord.testkit.History.Call;
+import concord.testkit.History.Outcome;
+import concord.testkit.WatchLog.Batch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 
-/// Resolves indeterminate writes from the watch streams, which is possible because written values
-/// are unique. Otherwise the linearizability search would have to try every position for each of
-/// them, and its omission.
+/// Settles writes of unknown outcome from the watches, which is possible because written values are
+/// unique. Otherwise the linearizability search would have to try every position for each of them,
+/// and its omission.
 ///
-/// This masks no bugs: an applied write that no watcher saw appears as an unexplained value, and a
-/// watched write that was not applied appears as lost.
-public final class IndeterminateWrites {
-
-    private record Heard(long revision, long time) {}
+/// This masks no bugs: an applied write that no watch received appears as an unexplained value, and
+/// a received write that was not applied, or only in part, appears as lost.
+final class IndeterminateWrites {
 
     private IndeterminateWrites() {}
 
-    /// Returns the calls that completed or took effect; the latter complete when a watcher saw
-    /// them. Deletes write no value and are left unchanged.
-    ///
-    /// @param streams complete watch streams
-    public static List<Recorded> known(List<Recorded> calls, List<Stream> streams) {
-        Map<String, Heard> heard = new HashMap<>();
-        for (Stream stream : streams) {
-            for (Step step : stream.steps()) {
-                for (Change change : step.changes().values()) {
-                    heard.merge(
-                            change.value(),
-                            new Heard(step.revision(), step.heard()),
-                            (a, b) -> a.time <= b.time ? a : b);
-                }
+    /// Returns the calls with their outcomes. A put that a watch received ends at that time, and
+    /// any other is left out. Deletes write no value, so their outcome stays unknown.
+    static List<Call> settle(Recording recording) {
+        Map<String, Batch> byValue = new HashMap<>();
+        for (Batch batch : recording.batches()) {
+            batch.events().forEach(it -> it.value().ifPresent(v -> byValue.putIfAbsent(v, batch)));
+        }
+        List<Call> settled = new ArrayList<>();
+        for (Call call : recording.calls()) {
+            List<String> values =
+                    steps(call.ask()).stream()
+                            .filter(Ask.Put.class::isInstance)
+                            .map(step -> ((Ask.Put) step).value())
+                            .toList();
+            if (call.outcome() != Outcome.UNKNOWN || values.isEmpty()) {
+                settled.add(call);
+            } else {
+                values.stream()
+                        .map(byValue::get)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .map(it -> applied(call, it.revision(), recording.firstReceived(it)))
+                        .ifPresent(settled::add);
             }
         }
-        List<Recorded> known = new ArrayList<>();
-        for (Recorded call : calls) {
-            Optional<String> value =
-                    call.ask().writes().values().stream()
-                            .filter(it -> !it.equals(Cells.ABSENT))
-                            .findFirst();
-            if (call.told().isPresent() || value.isEmpty()) {
-                known.add(call);
-            } else if (heard.containsKey(value.get())) {
-                known.add(answered(call, heard.get(value.get())));
-            }
-        }
-        return known;
+        return settled;
     }
 
-    private static Recorded answered(Recorded call, Heard heard) {
-        return new Recorded(
-                call.client(),
-                call.object(),
-                call.kind(),
-                call.start(),
-                Math.max(heard.time, call.start()),
-                call.ask(),
-                Optional.of(new Told(true, Map.of())),
-                heard.revision,
-                Map.of());
+    /// Returns the operations of a call that succeeds. No client writes in the other branch.
+    static List<Ask> steps(Ask ask) {
+        return ask instanceof Ask.Txn txn ? txn.success() : List.of(ask);
+    }
+
+    private static Call applied(Call call, long revision, long time) {
+        Answer answer = new Answer.Wrote(revision);
+        if (call.ask() instanceof Ask.Txn txn) {
+            List<Answer> each = Collections.nCopies(txn.success().size(), answer);
+            answer = new Answer.Decided(true, revision, each);
+        }
+        long end = Math.max(time, call.start());
+        return Call.answered(call.client(), call.start(), end, call.ask(), answer);
     }
 }

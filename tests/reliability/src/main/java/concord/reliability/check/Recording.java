@@ -1,54 +1,55 @@
 package concord.reliability.check;
 
 import concord.reliability.check.Tenures.Tenure;
-import java.util.Collection;
+import concord.testkit.History;
+import concord.testkit.WatchLog;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// The history of all clients in a period.
+/// Everything that the clients of a period observed. All times are from [#now]. Thread-safe.
 public final class Recording {
 
-    /// A key with a TTL, written once.
-    ///
-    /// @param end the response time of the put; the maximum value without a response
-    /// @param revision the acknowledged revision, or 0
-    public record Mortal(
-            String key, String value, long ttlMillis, long start, long end, long revision) {
-
-        boolean isAcknowledged() {
-            return end != Long.MAX_VALUE;
-        }
-    }
-
-    /// A strong read of such a key.
+    /// A strong read of a key with a TTL. It stays out of the history, whose model has no expiry.
     ///
     /// @param through the member that was asked
-    public record Look(String key, String through, long start, long end, boolean isThere) {}
+    public record TtlRead(String key, String through, long start, long end, boolean found) {}
 
-    private final Queue<Recorded> calls = new ConcurrentLinkedQueue<>();
-    private final Queue<Mortal> mortals = new ConcurrentLinkedQueue<>();
-    private final Queue<Look> looks = new ConcurrentLinkedQueue<>();
+    /// A watch that has ended.
+    ///
+    /// @param isCompacted whether it ended early because its next revision was compacted
+    public record Watch(WatchLog log, boolean isCompacted) {}
+
+    private final long began = System.nanoTime();
+    private final History history = new History();
+    private final Map<String, Long> ttlMillis = new ConcurrentHashMap<>();
+    private final Map<Long, Long> firstReceived = new ConcurrentHashMap<>();
+    private final Queue<TtlRead> ttlReads = new ConcurrentLinkedQueue<>();
+    private final Queue<Watch> watches = new ConcurrentLinkedQueue<>();
     private final Queue<Tenure> tenures = new ConcurrentLinkedQueue<>();
 
-    /// Adds a call.
-    public void add(Recorded call) {
-        calls.add(call);
+    /// Returns the nanoseconds since the period began, on a clock that no fault moves.
+    public long now() {
+        return System.nanoTime() - began;
     }
 
-    /// Adds a call without an answer.
-    public void addUnknown(String client, String object, String kind, long start, Cells.Ask ask) {
-        calls.add(Recorded.unknown(client, object, kind, start, ask));
+    /// Adds a call, whatever its outcome.
+    public void add(History.Call call) {
+        history.add(call);
     }
 
-    /// Adds a key with a time to live.
-    public void add(Mortal mortal) {
-        mortals.add(mortal);
+    /// Adds a read of a key with a TTL.
+    public void add(TtlRead read) {
+        ttlReads.add(read);
     }
 
-    /// Adds a read of a key with a time to live.
-    public void add(Look look) {
-        looks.add(look);
+    /// Adds a watch.
+    public void add(Watch watch) {
+        watches.add(watch);
     }
 
     /// Adds a grant of a lock or a leadership, once it has ended.
@@ -56,23 +57,54 @@ public final class Recording {
         tenures.add(tenure);
     }
 
-    /// The grants that have ended.
+    /// Notes the TTL of a key that is put only once.
+    public void addTtl(String key, long millis) {
+        ttlMillis.put(key, millis);
+    }
+
+    /// Notes when a watch received a revision.
+    public void received(long revision, long time) {
+        firstReceived.merge(revision, time, Math::min);
+    }
+
+    /// Returns the calls so far.
+    public List<History.Call> calls() {
+        return history.calls();
+    }
+
+    /// Returns the watches that have ended.
+    public List<Watch> watches() {
+        return List.copyOf(watches);
+    }
+
+    /// Returns the grants that have ended.
     public List<Tenure> tenures() {
         return List.copyOf(tenures);
     }
 
-    /// The calls so far.
-    public List<Recorded> calls() {
-        return List.copyOf(calls);
+    /// Returns the number of revisions that any watch received.
+    public int revisions() {
+        return firstReceived.size();
     }
 
-    /// The keys with a time to live.
-    public List<Mortal> mortals() {
-        return List.copyOf(mortals);
+    /// Returns the batches of all watches.
+    List<WatchLog.Batch> batches() {
+        return watches.stream()
+                .flatMap(watch -> watch.log.stretches().stream())
+                .flatMap(stretch -> stretch.batches().stream())
+                .toList();
     }
 
-    /// The reads of keys with a time to live.
-    public Collection<Look> looks() {
-        return List.copyOf(looks);
+    /// Returns when any watch first received the revision of a batch.
+    long firstReceived(WatchLog.Batch batch) {
+        return Objects.requireNonNull(firstReceived.get(batch.revision()));
+    }
+
+    Optional<Long> ttlMillis(String key) {
+        return Optional.ofNullable(ttlMillis.get(key));
+    }
+
+    List<TtlRead> ttlReads() {
+        return List.copyOf(ttlReads);
     }
 }

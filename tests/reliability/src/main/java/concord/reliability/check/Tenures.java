@@ -16,8 +16,6 @@ import java.util.TreeMap;
 /// harness's monotonic clock, which no fault moves.
 public final class Tenures {
 
-    private static final int SHOWN = 5;
-
     /// One grant, as its holder saw it.
     ///
     /// @param name the lock or election
@@ -32,8 +30,8 @@ public final class Tenures {
     /// Requires each tenure to have ended before any with a higher token began.
     ///
     /// @return the violations
-    public static List<String> check(List<Tenure> tenures) {
-        List<String> faults = new ArrayList<>();
+    static List<String> check(List<Tenure> tenures) {
+        List<String> violations = new ArrayList<>();
         for (List<Tenure> ofOne :
                 tenures.stream()
                         .sorted(comparingLong(Tenure::token))
@@ -43,19 +41,19 @@ public final class Tenures {
             for (int i = 1; i < ofOne.size(); i++) {
                 Tenure next = ofOne.get(i);
                 if (next.token == ofOne.get(i - 1).token) {
-                    faults.add(describe("a token was granted twice", ofOne.get(i - 1), next));
+                    violations.add(describe("a token was granted twice", ofOne.get(i - 1), next));
                 } else if (latest.lastQuestion > next.firstAnswer) {
                     boolean overlap = next.lastQuestion > latest.firstAnswer;
                     boolean lasted = latest.firstAnswer < next.firstAnswer;
                     String what = overlap || lasted ? "two holders" : "a token went back";
-                    faults.add(describe(what, latest, next));
+                    violations.add(describe(what, latest, next));
                 }
                 if (next.lastQuestion > latest.lastQuestion) {
                     latest = next;
                 }
             }
         }
-        return faults.stream().limit(SHOWN).toList();
+        return violations;
     }
 
     private static String describe(String what, Tenure lower, Tenure higher) {

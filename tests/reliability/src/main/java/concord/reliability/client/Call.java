@@ -3,165 +3,95 @@ package concord.reliability.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import concord.reliability.check.Cells;
-import concord.reliability.check.Cells.Ask;
-import concord.reliability.check.Cells.Told;
-import java.util.HashMap;
+import concord.testkit.Answer;
+import concord.testkit.Ask;
+import concord.testkit.Ask.When;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 
-/// A request and its meaning in the model.
+/// A request, for the history and for the agent.
 ///
 /// @param kind the label for the report
-/// @param object the group of keys involved
-/// @param request the message for the agent
-/// @param ask the model's input
-/// @param seen extracts the entries read from a response
-record Call(
-        String kind,
-        String object,
-        ObjectNode request,
-        Ask ask,
-        Function<JsonNode, Map<String, JsonNode>> seen) {
+record Call(String kind, Ask ask, ObjectNode request) {
 
-    static Call put(String key, String value) {
-        ObjectNode request = Connection.request("put").put("key", key).put("value", value);
-        return write("put", key, request, new Ask(Map.of(), Map.of(key, value), Set.of()));
-    }
-
-    static Call get(String object, String key) {
-        ObjectNode request = Connection.request("get").put("key", key).put("consistency", "strong");
-        return new Call(
-                "get",
-                object,
-                request,
-                new Ask(Map.of(), Map.of(), Set.of(key)),
-                answer -> Map.of(key, answer));
-    }
-
-    static Call delete(String key) {
-        ObjectNode request = Connection.request("delete").put("key", key);
-        Map<String, String> present = Map.of(key, Cells.PRESENT);
-        return write("delete", key, request, new Ask(present, Map.of(key, Cells.ABSENT), Set.of()));
-    }
-
-    /// A compare-and-set on the value.
-    static Call casValue(String key, String expected, String value) {
-        ObjectNode request =
-                Connection.request("put")
-                        .put("key", key)
-                        .put("value", value)
-                        .put("if_value", expected);
-        return write("cas", key, request, cas(key, expected, value));
-    }
-
-    /// A compare-and-set on the revision, which identifies the expected value.
-    static Call casRevision(String key, long revision, String expected, String value) {
-        ObjectNode request =
-                Connection.request("put")
-                        .put("key", key)
-                        .put("value", value)
-                        .put("if_mod", revision);
-        return write("cas", key, request, cas(key, expected, value));
-    }
-
-    private static Ask cas(String key, String expected, String value) {
-        return new Ask(Map.of(key, expected), Map.of(key, value), Set.of());
-    }
-
-    private static Call write(String kind, String key, ObjectNode request, Ask ask) {
-        return new Call(kind, key, request, ask, _ -> Map.of());
+    static Call of(String kind, Ask ask) {
+        return new Call(kind, ask, request(ask));
     }
 
     /// Sets keys, all or none.
-    static Call bulk(String object, Map<String, String> writes) {
+    static Call bulk(List<Ask> puts) {
         ObjectNode request = Connection.request("bulk");
-        puts(request.putArray("ops"), writes);
-        return new Call(
-                "bulk", object, request, new Ask(Map.of(), writes, Set.of()), _ -> Map.of());
+        puts.forEach(put -> request.withArray("ops").add(request(put)));
+        return new Call("bulk", new Ask.Txn(List.of(), puts, List.of()), request);
     }
 
-    /// Reads keys together.
-    static Call readAll(String object, List<String> keys) {
-        ObjectNode request = Connection.request("txn");
-        request.putArray("when");
-        gets(request.putArray("then"), keys);
-        return new Call(
-                "txn read",
-                object,
-                request,
-                new Ask(Map.of(), Map.of(), Set.copyOf(keys)),
-                answer -> entries(answer, keys));
-    }
-
-    /// Sets keys if the comparisons hold, and otherwise reads them all.
-    static Call swapAll(
-            String object,
-            Map<String, String> compares,
-            Map<String, String> writes,
-            List<String> keys) {
-        ObjectNode request = Connection.request("txn");
-        ArrayNode when = request.putArray("when");
-        compares.forEach((key, value) -> {
-            ObjectNode compare = when.addObject().put("key", key);
-            if (value.equals(Cells.ABSENT)) {
-                compare.put("if_absent", true);
-            } else {
-                compare.put("if_value", value);
+    private static ObjectNode request(Ask ask) {
+        return switch (ask) {
+            case Ask.Get(String key) -> Connection.request("get").put("key", key);
+            case Ask.Put(String key, String value, When when) ->
+                    condition(Connection.request("put").put("value", value), key, when);
+            case Ask.Delete(String key, When when) ->
+                    condition(Connection.request("delete"), key, when);
+            case Ask.Txn(var tests, var success, var failure) -> {
+                ObjectNode txn = Connection.request("txn");
+                ArrayNode when = txn.putArray("when");
+                tests.forEach(test -> condition(when.addObject(), test.key(), test.when()));
+                success.forEach(step -> txn.withArray("then").add(request(step)));
+                failure.forEach(step -> txn.withArray("else").add(request(step)));
+                yield txn;
             }
-        });
-        puts(request.putArray("then"), writes);
-        gets(request.putArray("else"), keys);
-        return new Call(
-                "txn",
-                object,
-                request,
-                new Ask(compares, writes, Set.of()),
-                answer -> answer.path("done").asBoolean() ? Map.of() : entries(answer, keys));
+            case Ask.StaleGet _ -> throw new IllegalArgumentException("unsupported: " + ask);
+        };
     }
 
-    private static void puts(ArrayNode array, Map<String, String> writes) {
-        writes.forEach((key, value) ->
-                array.addObject().put("op", "put").put("key", key).put("value", value));
+    private static ObjectNode condition(ObjectNode node, String key, When when) {
+        node.put("key", key);
+        return switch (when) {
+            case When.Always() -> node;
+            case When.Absent() -> node.put("if_absent", true);
+            case When.Holds(String value) -> node.put("if_value", value);
+            case When.At(long revision) -> node.put("if_mod", revision);
+            case When.Present() -> throw new IllegalArgumentException("unsupported: " + when);
+        };
     }
 
-    private static void gets(ArrayNode array, List<String> keys) {
-        keys.forEach(key -> array.addObject().put("op", "get").put("key", key));
-    }
-
-    private static Map<String, JsonNode> entries(JsonNode answer, List<String> keys) {
-        Map<String, JsonNode> entries = new HashMap<>();
-        for (int i = 0; i < keys.size(); i++) {
-            entries.put(keys.get(i), answer.path("results").path(i));
+    /// Converts a successful response. The writes of a transaction must be unconditional puts.
+    Answer answer(JsonNode response) {
+        boolean done = response.path("done").asBoolean(true);
+        if (!(ask instanceof Ask.Txn txn)) {
+            if (!ask.writes()) {
+                return read(response);
+            }
+            return done ? new Answer.Wrote(revision(response, "revision")) : new Answer.Refused();
         }
-        return entries;
+        JsonNode results = response.path("results");
+        long revision = Answer.NO_REVISION;
+        List<Answer> answers = new ArrayList<>();
+        for (Ask step : done ? txn.success() : txn.failure()) {
+            if (step.writes()) {
+                // The agent's response to a bulk has revisions only in its results.
+                revision =
+                        revision(response.has("revision") ? response : results.path(0), "revision");
+                answers.add(new Answer.Wrote(revision));
+            } else {
+                answers.add(read(results.path(answers.size())));
+            }
+        }
+        return new Answer.Decided(done, revision, answers);
     }
 
-    /// Converts a response to the model's output.
-    Told told(JsonNode answer) {
-        Map<String, String> values = new HashMap<>();
-        seen.apply(answer)
-                .forEach((key, entry) -> values.put(key, entry.path("value").asText(Cells.ABSENT)));
-        return new Told(answer.path("done").asBoolean(true), values);
+    private static Answer read(JsonNode entry) {
+        return entry.has("value")
+                ? new Answer.Found(entry.path("value").asText(), revision(entry, "mod"))
+                : new Answer.Absent();
     }
 
-    /// Returns the revisions of the entries in a response.
-    Map<String, Long> revisions(JsonNode answer) {
-        Map<String, Long> revisions = new HashMap<>();
-        seen.apply(answer)
-                .forEach((key, entry) -> {
-                    if (entry.has("mod")) {
-                        revisions.put(key, entry.path("mod").asLong());
-                    }
-                });
-        return revisions;
-    }
-
-    /// The revision of the write that it acknowledges.
-    long revision(JsonNode answer) {
-        JsonNode own = answer.has("revision") ? answer : answer.path("results").path(0);
-        return own.path("revision").asLong();
+    /// Rejects 0, which the checkers would accept as an unknown revision.
+    private static long revision(JsonNode node, String field) {
+        long revision = node.path(field).asLong();
+        if (revision <= 0) {
+            throw new IllegalStateException("a response has no revision: " + node);
+        }
+        return revision;
     }
 }

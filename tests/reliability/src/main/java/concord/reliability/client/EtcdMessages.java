@@ -140,7 +140,8 @@ final class EtcdMessages {
             return entry(event.getKv()).put("key", key).put("type", "PUT");
         }
         // etcd reports an expiry as a deletion. No client deletes the keys that have a TTL.
-        return ok().put("key", key).put("type", key.contains("/mortal/") ? "EXPIRE" : "DELETE");
+        String type = key.contains(Workload.TTL_KEYS) ? "EXPIRE" : "DELETE";
+        return ok().put("key", key).put("type", type);
     }
 
     static ObjectNode error(String code, String message) {

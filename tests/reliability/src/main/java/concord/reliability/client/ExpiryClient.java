@@ -1,19 +1,17 @@
 package concord.reliability.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.reliability.check.Recording;
-import concord.reliability.check.Recording.Look;
-import concord.reliability.check.Recording.Mortal;
-import java.io.IOException;
+import concord.reliability.check.Recording.TtlRead;
+import concord.testkit.Answer;
+import concord.testkit.Ask;
+import concord.testkit.History;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /// A client that puts keys with a TTL and polls them through any member.
-final class ExpiryClient implements Runnable {
+final class ExpiryClient extends Client {
 
     private static final int REMEMBERED = 24;
     private static final long LONGEST_PAUSE_NANOS = 60_000_000;
@@ -22,101 +20,69 @@ final class ExpiryClient implements Runnable {
 
     private final String name;
     private final String prefix;
-    private final ReconnectingClient line;
+    private final ReconnectingLink link;
     private final Recording recording;
-    private final Tally tally;
     private final RandomGenerator random;
     private final List<String> keys = new ArrayList<>();
-    private volatile boolean stopped;
+    private int puts;
 
     ExpiryClient(
             String name,
             String prefix,
-            ReconnectingClient line,
+            ReconnectingLink link,
             Recording recording,
             Tally tally,
             RandomGenerator random) {
+        super(tally);
         this.name = name;
         this.prefix = prefix;
-        this.line = line;
+        this.link = link;
         this.recording = recording;
-        this.tally = tally;
         this.random = random;
     }
 
-    void stop() {
-        stopped = true;
-    }
-
     @Override
-    public void run() {
-        try (line) {
-            for (int number = 1; !stopped; number++) {
-                if (keys.isEmpty() || random.nextInt(5) == 0) {
-                    put(prefix + "mortal/" + name + "." + number);
-                } else {
-                    look(keys.get(random.nextInt(keys.size())));
-                }
-                if (random.nextInt(4) == 0) {
-                    line.move();
-                }
-                LockSupport.parkNanos(random.nextLong(LONGEST_PAUSE_NANOS));
-            }
+    long step() {
+        boolean writes = keys.isEmpty() || random.nextInt(5) == 0;
+        boolean isAnswered =
+                writes ? put(name + "." + ++puts) : read(keys.get(random.nextInt(keys.size())));
+        if (!isAnswered || random.nextInt(4) == 0) {
+            link.move(random);
         }
+        return random.nextLong(LONGEST_PAUSE_NANOS);
     }
 
-    private void put(String key) {
+    private boolean put(String value) {
+        String key = prefix + Workload.TTL_KEYS + value;
         long ttl = random.nextLong(TTL_FROM_MILLIS, TTL_TO_MILLIS);
-        String value = key.substring(key.lastIndexOf('/') + 1);
-        long start = System.nanoTime();
-        JsonNode answer =
-                call(
-                        "put ttl",
-                        Connection.request("put")
-                                .put("key", key)
-                                .put("value", value)
-                                .put("ttl", ttl));
-        if (answer == null) {
-            recording.add(new Mortal(key, value, ttl, start, Long.MAX_VALUE, 0));
-            return;
+        Call call = Call.of("put ttl", new Ask.Put(key, value));
+        call.request().put("ttl", ttl);
+        recording.addTtl(key, ttl);
+        Optional<History.Call> put = link.call(call, recording::now, tally);
+        put.ifPresent(recording::add);
+        if (put.map(History.Call::answer).isEmpty()) {
+            return false;
         }
-        long end = System.nanoTime();
-        long revision = answer.path("revision").asLong();
-        recording.add(new Mortal(key, value, ttl, start, end, revision));
         keys.add(key);
         if (keys.size() > REMEMBERED) {
             keys.removeFirst();
         }
+        return true;
     }
 
-    private void look(String key) {
-        long start = System.nanoTime();
-        String through = line.machine().name();
-        JsonNode answer =
-                call(
-                        "get ttl",
-                        Connection.request("get").put("key", key).put("consistency", "strong"));
-        if (answer != null) {
-            recording.add(new Look(key, through, start, System.nanoTime(), answer.has("value")));
-        }
+    private boolean read(String key) {
+        Optional<History.Call> read =
+                link.call(Call.of("get ttl", new Ask.Get(key)), recording::now, tally)
+                        .filter(it -> it.answer() != null);
+        read.ifPresent(it -> {
+            boolean found = it.answer() instanceof Answer.Found;
+            recording.add(new TtlRead(key, link.machine().name(), it.start(), it.end(), found));
+        });
+        return read.isPresent();
     }
 
-    private @Nullable JsonNode call(String kind, ObjectNode request) {
-        try {
-            if (!line.isOpen()) {
-                line.move();
-                return null;
-            }
-            JsonNode answer = line.call(request);
-            if (Connection.isOk(answer)) {
-                tally.count(kind, "ok");
-                return answer;
-            }
-            tally.refused(kind, answer.path("code").asText(), answer.path("message").asText());
-        } catch (IOException e) {
-            tally.count(kind, "no answer");
-        }
-        line.move();
-        return null;
+    @Override
+    void finish() {
+        link.close();
     }
 }

@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
-/// A client that takes a lock or leads, again and again, on one member.
+/// A client that repeatedly takes a lock or the leadership, on one member.
 ///
 /// It holds on until a few writes have succeeded, and asks the recipe before each whether it still
 /// holds. A holder that is paused or cut off therefore goes on until the recipe stops it.
-final class HolderClient implements Runnable {
+final class HolderClient extends Client {
 
-    /// The ways to hold, each with a lock or an election of its own.
+    /// The recipes under test, each with its own lock or election.
     enum Recipe {
         LOCK("lock"),
         /// A lock from `forThreads()`, which is checked by locking it again.
@@ -51,9 +51,7 @@ final class HolderClient implements Runnable {
     private final String name;
     private final Machine machine;
     private final Recording recording;
-    private final Tally tally;
     private final RandomGenerator random;
-    private volatile boolean stopped;
 
     HolderClient(
             Recipe recipe,
@@ -62,35 +60,29 @@ final class HolderClient implements Runnable {
             Recording recording,
             Tally tally,
             RandomGenerator random) {
+        super(tally);
         this.recipe = recipe;
         this.name = prefix + recipe;
         this.machine = machine;
         this.recording = recording;
-        this.tally = tally;
         this.random = random;
     }
 
-    void stop() {
-        stopped = true;
-    }
-
     @Override
-    public void run() {
-        while (!stopped) {
-            try (Connection connection = Connection.to(machine, PATIENCE_MILLIS)) {
-                // Release 0.1.0, the other build, is known to let a lost lock be locked again.
-                if (recipe != Recipe.REENTRANT || !machine.runsOtherBuild()) {
-                    takeTurn(connection);
-                }
-            } catch (IOException e) {
-                // the member is down
+    long step() {
+        try (Connection connection = Connection.to(machine, PATIENCE_MILLIS)) {
+            // Release 0.1.0, the other build, is known to let a lost lock be locked again.
+            if (recipe != Recipe.REENTRANT || !machine.runsOtherBuild()) {
+                takeTurn(connection);
             }
-            LockSupport.parkNanos(STEP_NANOS);
+        } catch (IOException e) {
+            // the member is down
         }
+        return STEP_NANOS;
     }
 
     private void takeTurn(Connection connection) throws IOException {
-        long lastQuestion = System.nanoTime();
+        long lastQuestion = recording.now();
         JsonNode grant =
                 connection.call(
                         Connection.request("acquire")
@@ -98,7 +90,7 @@ final class HolderClient implements Runnable {
                                 .put("name", name)
                                 .put("ttl", TTL_MILLIS)
                                 .put("wait", WAIT_MILLIS));
-        long firstAnswer = System.nanoTime();
+        long firstAnswer = recording.now();
         if (!grant.has("token")) {
             String code = grant.path("code").asText();
             // Release 0.1.0 reports a lease that expires before its key is written.
@@ -109,10 +101,10 @@ final class HolderClient implements Runnable {
         }
         tally.count(recipe.label, "granted");
         try {
-            for (int left = 1 + random.nextInt(MOST_WRITES); left > 0 && !stopped; ) {
+            for (int left = 1 + random.nextInt(MOST_WRITES); left > 0 && !isStopped(); ) {
                 left -= Connection.isOk(connection.call(write())) ? 1 : 0;
                 LockSupport.parkNanos(STEP_NANOS);
-                long question = System.nanoTime();
+                long question = recording.now();
                 if (!connection.call(Connection.request("check")).has("token")) {
                     tally.count(recipe.label, "lost");
                     break;

@@ -1,6 +1,8 @@
 package concord.reliability.client;
 
-import concord.reliability.check.Cells;
+import concord.testkit.Answer;
+import concord.testkit.Ask;
+import concord.testkit.Ask.When;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +22,11 @@ final class Mix {
     private static final int REMEMBERED = 64;
     private static final long GENERATION_NANOS = 4_000_000_000L;
 
-    private record Seen(String value, long revision) {}
-
     private final String prefix;
     private final String client;
     private final RandomGenerator random;
     private final long begin;
-    private final Map<String, Seen> seen = new HashMap<>();
+    private final Map<String, Answer.Found> seen = new HashMap<>();
     private int values;
 
     /// @param prefix the common key prefix
@@ -39,7 +39,7 @@ final class Mix {
     }
 
     /// Returns a unique value.
-    String value() {
+    private String value() {
         return client + "." + ++values;
     }
 
@@ -52,67 +52,71 @@ final class Mix {
         if (chance < 92) {
             return group(generation + "/g" + random.nextInt(GROUPS), chance);
         }
-        return once();
+        return Call.bulk(puts(keys(prefix + "once/" + value(), ONCE_KEYS)));
     }
 
     private Call single(String key, int chance) {
-        Seen last = seen.get(key);
+        Answer.Found last = seen.get(key);
         if (chance < 25) {
-            return Call.get(key, key);
+            return get(key);
         }
         if (chance < 42) {
-            return Call.put(key, value());
+            return Call.of("put", new Ask.Put(key, value()));
         }
         if (chance < 46) {
-            return Call.delete(key);
+            return Call.of("delete", new Ask.Delete(key));
         }
         if (last == null) {
-            return Call.get(key, key);
+            return get(key);
         }
-        return chance < 56
-                ? Call.casValue(key, last.value, value())
-                : Call.casRevision(key, last.revision, last.value, value());
+        When when = chance < 56 ? new When.Holds(last.value()) : new When.At(last.revision());
+        return Call.of("cas", new Ask.Put(key, value(), when));
     }
 
     private Call group(String group, int chance) {
-        List<String> keys = IntStream.range(0, GROUP_KEYS).mapToObj(i -> group + "/" + i).toList();
+        List<String> keys = keys(group, GROUP_KEYS);
+        List<Ask> gets = keys.stream().<Ask>map(Ask.Get::new).toList();
         String one = keys.get(random.nextInt(GROUP_KEYS));
         String other = keys.get(random.nextInt(GROUP_KEYS));
         if (chance < 74) {
-            return Call.readAll(group, keys);
+            return Call.of("txn read", new Ask.Txn(List.of(), gets, List.of()));
         }
         if (chance < 78) {
-            return Call.get(group, one);
+            return get(one);
         }
-        Map<String, String> writes = new HashMap<>();
-        writes.put(one, value());
-        writes.put(other, value());
+        List<Ask> puts = puts(List.of(one, other));
         if (chance < 82) {
-            return Call.bulk(group, writes);
+            return Call.bulk(puts);
         }
-        Seen last = seen.get(one);
-        String expected = last == null ? Cells.ABSENT : last.value;
-        return Call.swapAll(group, Map.of(one, expected), writes, keys);
+        Answer.Found last = seen.get(one);
+        When when = last == null ? When.ABSENT : new When.Holds(last.value());
+        return Call.of("txn", new Ask.Txn(List.of(new Ask.Test(one, when)), puts, gets));
     }
 
-    private Call once() {
-        String object = prefix + "once/" + client + "." + ++values;
-        Map<String, String> writes = new HashMap<>();
-        for (int i = 0; i < ONCE_KEYS; i++) {
-            writes.put(object + "/" + i, value());
-        }
-        return Call.bulk(object, writes);
+    private static Call get(String key) {
+        return Call.of("get", new Ask.Get(key));
     }
 
-    /// Remembers a key's value for a later compare-and-set.
-    void saw(String key, String value, long revision) {
+    private static List<String> keys(String group, int count) {
+        return IntStream.range(0, count).mapToObj(i -> group + "/" + i).toList();
+    }
+
+    private List<Ask> puts(List<String> keys) {
+        return keys.stream().distinct().<Ask>map(key -> new Ask.Put(key, value())).toList();
+    }
+
+    /// Remembers the entries that a call read, for a later compare-and-set.
+    void remember(Ask ask, Answer answer) {
         if (seen.size() > REMEMBERED) {
             seen.clear();
         }
-        if (value.equals(Cells.ABSENT)) {
-            seen.remove(key);
-        } else {
-            seen.put(key, new Seen(value, revision));
+        if (ask instanceof Ask.Get(String key)) {
+            seen.compute(key, (_, _) -> answer instanceof Answer.Found found ? found : null);
+        } else if (ask instanceof Ask.Txn txn && answer instanceof Answer.Decided decided) {
+            List<Ask> steps = decided.succeeded() ? txn.success() : txn.failure();
+            for (int i = 0; i < steps.size(); i++) {
+                remember(steps.get(i), decided.answers().get(i));
+            }
         }
     }
 }

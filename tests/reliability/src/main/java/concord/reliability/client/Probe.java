@@ -3,8 +3,8 @@ package concord.reliability.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import concord.reliability.check.Entry;
 import concord.reliability.world.Machine;
+import concord.testkit.Answer.Found;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -84,17 +84,17 @@ public final class Probe {
     }
 
     /// Lists a prefix with a strong read.
-    public Optional<Map<String, Entry>> list(Machine machine, String prefix) {
+    public Optional<Map<String, Found>> list(Machine machine, String prefix) {
         ObjectNode request = Connection.request("list").put("prefix", prefix);
         return ask(machine, request, LONG_PATIENCE_MILLIS)
                 .map(answer -> {
-                    Map<String, Entry> entries = new HashMap<>();
+                    Map<String, Found> entries = new HashMap<>();
                     answer.path("entries")
                             .properties()
                             .forEach(it ->
                                     entries.put(
                                             it.getKey(),
-                                            new Entry(
+                                            new Found(
                                                     it.getValue().path("value").asText(),
                                                     it.getValue().path("mod").asLong())));
                     return entries;

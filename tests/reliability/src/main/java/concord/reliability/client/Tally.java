@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Tally {
 
     private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
-    private final Queue<String> scandals = new ConcurrentLinkedQueue<>();
+    private final Queue<String> unexpected = new ConcurrentLinkedQueue<>();
 
     void count(String kind, String outcome) {
         counts.computeIfAbsent(kind + " " + outcome, _ -> new LongAdder()).increment();
@@ -25,8 +25,13 @@ public final class Tally {
         count(kind, code.toLowerCase(Locale.ROOT));
         switch (code) {
             case "CLUSTER_UNAVAILABLE", "TIMEOUT", "OVERLOADED" -> {}
-            default -> scandals.add(kind + " was answered with " + code + ": " + message);
+            default -> unexpected(kind + " was answered with " + code + ": " + message);
         }
+    }
+
+    /// Records an error that no fault excuses.
+    void unexpected(String text) {
+        unexpected.add(text);
     }
 
     /// Returns the counts by kind and outcome.
@@ -37,9 +42,9 @@ public final class Tally {
     }
 
     /// Returns and clears the unexpected errors.
-    public List<String> scandals() {
+    public List<String> takeUnexpected() {
         List<String> all = new ArrayList<>();
-        for (String one = scandals.poll(); one != null; one = scandals.poll()) {
+        for (String one = unexpected.poll(); one != null; one = unexpected.poll()) {
             all.add(one);
         }
         return all;

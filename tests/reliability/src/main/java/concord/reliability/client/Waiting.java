@@ -31,7 +31,7 @@ public final class Waiting {
     /// Waits for a value.
     ///
     /// @return empty on timeout
-    public static <T> Optional<T> forSome(Supplier<Optional<T>> source, Duration limit) {
+    public static <T> Optional<T> forValue(Supplier<Optional<T>> source, Duration limit) {
         AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
         until(
                 () -> {

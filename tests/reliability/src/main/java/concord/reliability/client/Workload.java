@@ -1,13 +1,10 @@
 package concord.reliability.client;
 
 import concord.reliability.check.Recording;
-import concord.reliability.check.Stream;
 import concord.reliability.check.Tenures.Tenure;
 import concord.reliability.client.HolderClient.Recipe;
 import concord.reliability.world.Machine;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGenerator.SplittableGenerator;
@@ -15,19 +12,21 @@ import java.util.random.RandomGenerator.SplittableGenerator;
 /// All clients of a period.
 public final class Workload {
 
+    /// Follows the period's prefix in all keys with a TTL.
+    public static final String TTL_KEYS = "ttl/";
+
     private static final int CALLERS_PER_MEMBER = 3;
-    private static final int FOLLOWERS = 3;
+    private static final int WATCHES = 3;
 
     /// Additional watches, and additional callers per member, on the etcd port.
     private static final int ETCD_CLIENTS = 2;
 
-    private final List<Caller> callers = new ArrayList<>();
-    private final List<ExpiryClient> mourners = new ArrayList<>();
-    private final List<HolderClient> holders = new ArrayList<>();
     private final Recording recording;
-    private final List<WatchClient> followers = new ArrayList<>();
-    private final List<Thread> asking = new ArrayList<>();
-    private final List<Thread> watching = new ArrayList<>();
+    private final List<Caller> callers = new ArrayList<>();
+    private final List<WatchClient> watches = new ArrayList<>();
+
+    /// All clients but the watches.
+    private final List<Client> writers = new ArrayList<>();
 
     /// Starts the clients.
     ///
@@ -45,59 +44,54 @@ public final class Workload {
         this.recording = recording;
         long begin = System.nanoTime();
         int additional = etcd ? ETCD_CLIENTS : 0;
-        for (int i = 0; i < FOLLOWERS + additional; i++) {
-            Protocol protocol = i < FOLLOWERS ? Protocol.AGENT : Protocol.ETCD;
-            followers.add(
+        for (int i = 0; i < WATCHES + additional; i++) {
+            Protocol protocol = i < WATCHES ? Protocol.AGENT : Protocol.ETCD;
+            watches.add(
                     new WatchClient(
                             protocol.label("w" + i),
                             protocol,
                             prefix,
                             from,
                             machines,
+                            recording,
                             tally,
                             random.split()));
         }
         for (Machine machine : machines) {
             for (int i = 0; i < CALLERS_PER_MEMBER + additional; i++) {
                 Protocol protocol = i < CALLERS_PER_MEMBER ? Protocol.AGENT : Protocol.ETCD;
-                String name = (protocol == Protocol.ETCD ? EtcdMessages.RAW : "c") + callers.size();
+                int number = writers.size();
+                String name = (protocol == Protocol.ETCD ? EtcdMessages.RAW : "c") + number;
+                var link = new ReconnectingLink(number, protocol, machines, machine);
+                boolean isSticky = i == 0 || i == CALLERS_PER_MEMBER;
                 RandomGenerator own = random.split();
-                callers.add(
-                        new Caller(
-                                name,
-                                new ReconnectingClient(protocol, machines, machine, own),
-                                i == 0 || i == CALLERS_PER_MEMBER,
-                                new Mix(prefix, name, own, begin),
-                                recording,
-                                tally,
-                                own));
+                Mix mix = new Mix(prefix, name, own, begin);
+                callers.add(new Caller(link, isSticky, mix, recording, tally, own));
+                writers.add(callers.getLast());
             }
-            RandomGenerator own = random.split();
-            ReconnectingClient line =
-                    new ReconnectingClient(Protocol.AGENT, machines, machine, own);
-            mourners.add(
-                    new ExpiryClient("m" + mourners.size(), prefix, line, recording, tally, own));
+            int number = writers.size();
+            var link = new ReconnectingLink(number, Protocol.AGENT, machines, machine);
+            writers.add(
+                    new ExpiryClient("t" + number, prefix, link, recording, tally, random.split()));
         }
         for (Recipe recipe : Recipe.values()) {
             for (int i = 0; i < Math.max(2, machines.size()); i++) {
                 Machine machine = machines.get(i % machines.size());
-                holders.add(
+                writers.add(
                         new HolderClient(
                                 recipe, prefix, machine, recording, tally, random.split()));
             }
         }
-        holders.forEach(holder -> asking.add(Thread.startVirtualThread(holder)));
-        followers.forEach(follower -> watching.add(Thread.startVirtualThread(follower)));
-        callers.forEach(caller -> asking.add(Thread.startVirtualThread(caller)));
-        mourners.forEach(mourner -> asking.add(Thread.startVirtualThread(mourner)));
+        watches.forEach(Client::start);
+        writers.forEach(Client::start);
     }
 
     /// Whether every caller has had a write acknowledged.
-    public boolean isUnderWay() {
+    public boolean haveAllWritten() {
         return callers.stream().allMatch(Caller::hasWritten);
     }
 
-    /// Whether every lock and election was granted after this [System#nanoTime].
+    /// Whether every lock and election was granted after this [Recording#now].
     public boolean wereAllGrantedAfter(long time) {
         return recording.tenures().stream()
                         .filter(tenure -> tenure.firstAnswer() > time)
@@ -107,41 +101,20 @@ public final class Workload {
                 == Recipe.values().length;
     }
 
-    /// Stops the callers and waits for their current calls.
-    public void stopAsking() {
-        callers.forEach(Caller::stop);
-        mourners.forEach(ExpiryClient::stop);
-        holders.forEach(HolderClient::stop);
-        join(asking);
+    /// Stops all clients but the watches, and waits for their current calls.
+    public void stopWriting() {
+        writers.forEach(Client::stop);
+        writers.forEach(Client::join);
     }
 
-    /// Whether every watch has reached this revision, or was told that it is too far behind.
-    public boolean heard(long revision) {
-        return followers.stream().allMatch(follower -> follower.isDoneWith(revision));
+    /// Whether every watch has reached this revision, or has ended as compacted.
+    public boolean haveWatched(long revision) {
+        return watches.stream().allMatch(watch -> watch.isDoneWith(revision));
     }
 
-    /// Stops the watches.
-    ///
-    /// @return the events they received, the compacted streams last
-    public List<Stream> stopWatching() {
-        followers.forEach(WatchClient::stop);
-        join(watching);
-        return followers.stream()
-                .map(WatchClient::stream)
-                .sorted(Comparator.comparing(Stream::isCompacted))
-                .toList();
-    }
-
-    private static void join(List<Thread> threads) {
-        try {
-            for (Thread thread : threads) {
-                if (!thread.join(Duration.ofMinutes(1))) {
-                    throw new IllegalStateException("a client did not stop");
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+    /// Stops the watches, which adds them to the recording.
+    public void stopWatching() {
+        watches.forEach(Client::stop);
+        watches.forEach(Client::join);
     }
 }

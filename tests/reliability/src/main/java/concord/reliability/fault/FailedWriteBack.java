@@ -20,7 +20,7 @@ final class FailedWriteBack {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target) {
+    Optional<Runnable> run(Machine target) {
         target.failingWriteBack();
         boolean failed =
                 Waiting.until(
@@ -36,20 +36,21 @@ final class FailedWriteBack {
             return Optional.empty();
         }
         scene.journal().event("a write-back of " + target.name() + " failed");
-        boolean whole =
-                scene.requireWhole(target, "after a failed write-back") && outlivesPower(target);
+        boolean healthy =
+                scene.requireHealthy(target, "after a failed write-back")
+                        && survivesPowerLoss(target);
         return Optional.of(() -> {
-            if (!whole && !scene.isAlone()) {
+            if (!healthy && !scene.isAlone()) {
                 scene.rejoin(target);
             }
         });
     }
 
-    private boolean outlivesPower(Machine target) {
+    private boolean survivesPowerLoss(Machine target) {
         target.kill();
         long lost = target.losePower(false, scene.random());
-        scene.journal().event("loss of power of %s, %d bytes".formatted(target.name(), lost));
+        scene.journal().event("power loss of %s, %d bytes".formatted(target.name(), lost));
         target.start();
-        return scene.requireWhole(target, "after a failed write-back and a loss of power");
+        return scene.requireHealthy(target, "after a failed write-back and a power loss");
     }
 }

@@ -52,7 +52,7 @@ public enum FaultKind {
 
     /// Whether this is a scenario with its own expectations and duration. No other fault runs
     /// concurrently.
-    public boolean isPlay() {
+    public boolean isScenario() {
         return compareTo(SLOW) >= 0 && this != BUILD;
     }
 

@@ -49,7 +49,7 @@ public final class FirstMember {
     }
 
     /// Runs the scenario.
-    public void play() {
+    public void run() {
         if (grow() && interruptRebuild()) {
             scene.journal().fault(FaultKind.FIRST_MEMBER);
             if (hasOneHistory() && new Roster(scene, second).add(first)) {
@@ -95,7 +95,7 @@ public final class FirstMember {
         second.kill();
         Waiting.pass(WRITING);
         first.kill();
-        scene.world().network().quicken(second.number());
+        scene.world().network().unthrottle(second.number());
         scene.journal().event("kill -9 of n2, which leads, and of n1, which catches up");
         if (isSabotaged) {
             first.forgetCatchUp();

@@ -16,7 +16,7 @@ final class FlippedBit {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target) {
+    Optional<Runnable> run(Machine target) {
         scene.causeSnapshots(KEY);
         target.kill();
         Damage damage = target.flipBit(scene.random());
@@ -27,9 +27,9 @@ final class FlippedBit {
         if (!opens) {
             scene.requireCause(target, damage.file());
         }
-        boolean whole = opens && scene.requireWhole(target, "after " + damage);
+        boolean healthy = opens && scene.requireHealthy(target, "after " + damage);
         return Optional.of(() -> {
-            if (whole) {
+            if (healthy) {
                 return;
             }
             target.kill();

@@ -14,7 +14,7 @@ final class LostLog {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target) {
+    Optional<Runnable> run(Machine target) {
         target.kill();
         target.loseLog();
         scene.journal().event(target.name() + " has lost raft/");
@@ -29,7 +29,7 @@ final class LostLog {
         return Optional.of(() -> {
             if (scene.isAlone()) {
                 target.kill();
-                target.findLog();
+                target.restoreLog();
                 target.start();
             } else {
                 scene.rejoin(target);

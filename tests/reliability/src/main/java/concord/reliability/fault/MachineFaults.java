@@ -44,7 +44,7 @@ final class MachineFaults {
             scene.journal().event("kill -9 of " + target.name());
         } else {
             long lost = target.losePower(false, scene.random());
-            scene.journal().event("loss of power of %s, %d bytes".formatted(target.name(), lost));
+            scene.journal().event("power loss of %s, %d bytes".formatted(target.name(), lost));
         }
         return target::start;
     }
@@ -83,7 +83,7 @@ final class MachineFaults {
         }
         scene.journal()
                 .event(
-                        "loss of power of %s, %d bytes%s"
+                        "power loss of %s, %d bytes%s"
                                 .formatted(
                                         targets.stream().map(Machine::name).toList(),
                                         lost,

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// Changes the members, each change amid another fault. Every scenario ends with the members that
-/// it began with, and all of them must then be whole.
+/// it began with, and all of them must then be healthy.
 final class MemberChanges {
 
     private static final List<FaultKind> MEANWHILE =
@@ -162,7 +162,7 @@ final class MemberChanges {
 
     private Optional<Runnable> finish(String when) {
         spare.kill();
-        scene.requireAllWhole(when);
+        scene.requireAllHealthy(when);
         return Optional.of(() -> {});
     }
 }

@@ -14,7 +14,7 @@ final class NewAddress {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target, int variant) {
+    Optional<Runnable> run(Machine target, int variant) {
         List<Machine> corrected = variant % 2 == 0 ? scene.world().machines() : List.of(target);
         move(target, corrected);
         scene.journal()
@@ -24,7 +24,7 @@ final class NewAddress {
                                         target.name(),
                                         scene.world().network().raftAddress(target.number()),
                                         corrected.stream().map(Machine::name).toList()));
-        boolean healthy = scene.requireAllWhole("after " + target.name() + " has moved");
+        boolean healthy = scene.requireAllHealthy("after " + target.name() + " has moved");
         return Optional.of(() -> {
             if (!healthy) {
                 scene.world().machines().forEach(Machine::kill);

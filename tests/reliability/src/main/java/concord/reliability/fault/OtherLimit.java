@@ -24,9 +24,9 @@ final class OtherLimit {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target, int variant) {
+    Optional<Runnable> run(Machine target, int variant) {
         target.restart(target.usual().with(RAISED));
-        boolean fine = scene.requireWhole(target, "with a larger limit");
+        boolean fine = scene.requireHealthy(target, "with a larger limit");
         if (variant % 2 == 0) {
             scene.probe().transfer(target);
         }
@@ -42,7 +42,7 @@ final class OtherLimit {
                                         Connection.isOk(answer)
                                                 ? "written"
                                                 : answer.path("code").asText("no answer")));
-        boolean healthy = fine && scene.requireAllWhole("after " + what);
+        boolean healthy = fine && scene.requireAllHealthy("after " + what);
         return Optional.of(() -> {
             target.restart(target.usual());
             if (!healthy) {

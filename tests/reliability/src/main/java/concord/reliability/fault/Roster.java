@@ -41,7 +41,7 @@ record Roster(Scene scene, Machine through) {
 
     /// Whether a machine has said that it waits to be added.
     static boolean isWaiting(Machine machine) {
-        return machine.said().stream().anyMatch(line -> line.contains("Waiting to be added"));
+        return machine.output().stream().anyMatch(line -> line.contains("Waiting to be added"));
     }
 
     /// Adds a member that was started with an empty disk.

@@ -50,7 +50,7 @@ public record Scene(
     /// Waits until a started member is open, serves, and has the same state as the others.
     ///
     /// @return the unmet condition, if any
-    Optional<String> shortcoming(Machine machine) {
+    Optional<String> problem(Machine machine) {
         if (!opens(machine)) {
             return Optional.of("does not open");
         }
@@ -81,17 +81,17 @@ public record Scene(
     ///
     /// @param when describes the preceding fault
     /// @return whether the member is healthy
-    boolean requireWhole(Machine machine, String when) {
-        Optional<String> shortcoming = shortcoming(machine);
-        shortcoming.ifPresent(it ->
+    boolean requireHealthy(Machine machine, String when) {
+        Optional<String> problem = problem(machine);
+        problem.ifPresent(it ->
                 journal.anomaly(
                         "%s %s, %s%n%s".formatted(machine.name(), it, when, machine.lastLines())));
-        return shortcoming.isEmpty();
+        return problem.isEmpty();
     }
 
     /// Checks all members, stopping at the first unhealthy one.
-    boolean requireAllWhole(String when) {
-        return world.machines().stream().allMatch(machine -> requireWhole(machine, when));
+    boolean requireAllHealthy(String when) {
+        return world.machines().stream().allMatch(machine -> requireHealthy(machine, when));
     }
 
     /// Records the reason that a member gave for exiting, or an anomaly if it gave none.
@@ -99,7 +99,7 @@ public record Scene(
     /// @param about text that the reason must contain
     void requireCause(Machine machine, String about) {
         Optional<String> cause =
-                machine.said().stream()
+                machine.output().stream()
                         .filter(line -> line.startsWith("concord: "))
                         .filter(line -> line.contains(about))
                         .findFirst();

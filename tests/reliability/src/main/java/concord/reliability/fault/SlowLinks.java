@@ -28,7 +28,7 @@ final class SlowLinks {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(int variant) {
+    Optional<Runnable> run(int variant) {
         List<Machine> machines = scene.world().machines();
         int delay = scene.random().nextInt(DELAY_FROM_MILLIS, DELAY_TO_MILLIS);
         int bytes = scene.random().nextInt(BYTES_FROM, BYTES_TO);
@@ -47,12 +47,12 @@ final class SlowLinks {
         long millis = (System.nanoTime() - start) / 1_000_000;
         if (Connection.isOk(answer)) {
             scene.journal().event("%s was written in %d ms".formatted(what, millis));
-            scene.requireAllWhole("while links are slow");
+            scene.requireAllHealthy("while links are slow");
         } else {
             scene.journal()
                     .anomaly("%s is not written in %d ms: %s".formatted(what, millis, answer));
         }
         return Optional.of(
-                () -> machines.forEach(it -> scene.world().network().quicken(it.number())));
+                () -> machines.forEach(it -> scene.world().network().unthrottle(it.number())));
     }
 }

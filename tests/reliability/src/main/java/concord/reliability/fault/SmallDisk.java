@@ -24,11 +24,11 @@ final class SmallDisk {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target) {
+    Optional<Runnable> run(Machine target) {
         target.kill();
         target.toSmallDisk(ROOM_MEGABYTES);
         target.start();
-        boolean fine = scene.requireWhole(target, "on a small disk");
+        boolean fine = scene.requireHealthy(target, "on a small disk");
         Machine through = scene.next(target);
         for (int i = 0; i < TIMES && target.isRunning(); i++) {
             scene.probe().fill(through, KEY, BYTES, LIMIT);
@@ -38,12 +38,12 @@ final class SmallDisk {
                         "%s has %d MB left on its disk"
                                 .formatted(target.name(), target.roomMegabytes()));
         target.mayEnd();
-        fine = fine && scene.requireWhole(target, "after its disk was filled with old log");
+        fine = fine && scene.requireHealthy(target, "after its disk was filled with old log");
         if (fine) {
             target.stop(STOP);
             target.start();
             target.mayEnd();
-            scene.requireWhole(target, "after it was stopped with little room on its disk");
+            scene.requireHealthy(target, "after it was stopped with little room on its disk");
         }
         return Optional.of(() -> {
             target.kill();

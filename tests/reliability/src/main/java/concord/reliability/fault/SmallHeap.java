@@ -25,9 +25,9 @@ final class SmallHeap {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target) {
+    Optional<Runnable> run(Machine target) {
         target.restart(target.usual().heapMegabytes(HEAP_MEGABYTES));
-        boolean fine = scene.requireWhole(target, "with a heap of " + HEAP_MEGABYTES + " MB");
+        boolean fine = scene.requireHealthy(target, "with a heap of " + HEAP_MEGABYTES + " MB");
         Machine through = scene.next(target);
         int written = 0;
         int refused = 0;
@@ -59,7 +59,7 @@ final class SmallHeap {
             scene.journal().anomaly("nothing can be deleted from a full store");
         }
         if (fine) {
-            scene.requireWhole(target, "after the excess data was deleted");
+            scene.requireHealthy(target, "after the excess data was deleted");
         }
         return Optional.of(() -> {
             target.restart(target.usual());

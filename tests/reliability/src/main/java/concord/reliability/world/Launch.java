@@ -1,5 +1,6 @@
 package concord.reliability.world;
 
+import concord.testkit.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,8 +53,7 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
             command.add("--etcd-port=" + Machine.ETCD_PORT);
         }
         command.addAll(setup.settings());
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("CONCORD_"));
+        ProcessBuilder builder = ServerProcess.prepare(command).directory(directory.toFile());
         builder.environment()
                 .put(
                         "CONCORD_JAVA_OPTS",

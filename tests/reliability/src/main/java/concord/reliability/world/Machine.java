@@ -180,7 +180,7 @@ public final class Machine {
     }
 
     /// Undoes [#loseLog].
-    public void findLog() {
+    public void restoreLog() {
         Tools.empty(data().resolve(LOG));
         Tools.run("rmdir", data().resolve(LOG).toString());
         move(lost().resolve(LOG), data().resolve(LOG));
@@ -286,8 +286,8 @@ public final class Machine {
     }
 
     /// Makes syncs report success without syncing.
-    public void lyingDisk(boolean lies) {
-        disk.syncsDoNothing(lies);
+    public void skipSyncs(boolean skips) {
+        disk.syncsDoNothing(skips);
     }
 
     /// Whether clock and disk are under control, once the member is open.
@@ -296,7 +296,7 @@ public final class Machine {
     }
 
     /// Returns the output of the current process.
-    public List<String> said() {
+    public List<String> output() {
         return output.lines();
     }
 

@@ -140,7 +140,7 @@ public final class Network {
     }
 
     /// Ends [#slow].
-    public void quicken(int member) {
+    public void unthrottle(int member) {
         traffic(member, "qdisc del dev eth0 root");
     }
 

@@ -19,19 +19,19 @@ class TenuresTest {
     }
 
     @Test
-    void holdersMayFollowEachOtherAndOtherLocksDoNotCount() {
+    void holdersMayFollowEachOtherAndLocksAreIndependent() {
         assertEquals(
                 List.of(),
                 found(job(7, 30, 40), job(3, 10, 20), new Tenure("other", "n2", 5, 0, 50)));
     }
 
     @Test
-    void anAnswerThatAPauseDelaysBeyondTheNextTenureProvesNothing() {
+    void anAnswerDelayedByAPauseIsNoViolation() {
         assertEquals(List.of(), found(job(3, 90, 10), job(7, 30, 40)));
     }
 
     @Test
-    void aHolderThatGoesOnIsFoundBesideEachSuccessor() {
+    void anOverlapIsReportedForEachSuccessor() {
         assertEquals(
                 List.of("two holders", "two holders"),
                 found(job(3, 10, 90), job(7, 30, 20), job(9, 50, 60)));

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// Kills a member between two renames while it writes a snapshot, or receives one as a new member.
 /// It must restart with its state intact.
-final class CutRenames {
+final class InterruptedRenames {
 
     private static final String KEY = "faults/snapshots";
     private static final int MOST_RENAMES = 2;
@@ -16,11 +16,11 @@ final class CutRenames {
 
     private final Scene scene;
 
-    CutRenames(Scene scene) {
+    InterruptedRenames(Scene scene) {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target, int variant) {
+    Optional<Runnable> run(Machine target, int variant) {
         boolean receives = variant % 2 == 0 && !scene.isAlone();
         int renames = 1 + variant / 2 % MOST_RENAMES;
         Roster roster = scene.rosterFor(target);
@@ -55,9 +55,9 @@ final class CutRenames {
         if (!died) {
             return Optional.empty();
         }
-        boolean whole = scene.requireWhole(target, "after it died between two renames");
+        boolean healthy = scene.requireHealthy(target, "after it died between two renames");
         return Optional.of(() -> {
-            if (!whole && !scene.isAlone()) {
+            if (!healthy && !scene.isAlone()) {
                 scene.rejoin(target);
             }
         });

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Transfers leadership to a dead member. The leader may refuse or try, but writes must continue.
-final class DeadHeir {
+final class DeadSuccessor {
 
     private static final int MAJORITY_WITHOUT_ONE = 3;
 
@@ -15,24 +15,24 @@ final class DeadHeir {
 
     private final Scene scene;
 
-    DeadHeir(Scene scene) {
+    DeadSuccessor(Scene scene) {
         this.scene = scene;
     }
 
-    Optional<Runnable> play(Machine target) {
+    Optional<Runnable> run(Machine target) {
         // A member that is still restarting would leave the leader without a majority.
-        if (!scene.requireAllWhole("before a transfer to a dead member")) {
+        if (!scene.requireAllHealthy("before a transfer to a dead member")) {
             return Optional.empty();
         }
         Optional<Machine> leader = scene.probe().leader();
         if (leader.isEmpty() || scene.world().machines().size() < MAJORITY_WITHOUT_ONE) {
             return Optional.empty();
         }
-        Machine heir = target.equals(leader.get()) ? scene.next(target) : target;
-        heir.kill();
+        Machine successor = target.equals(leader.get()) ? scene.next(target) : target;
+        successor.kill();
         long start = System.nanoTime();
         Thread handing =
-                Thread.startVirtualThread(() -> scene.probe().handOver(leader.get(), heir));
+                Thread.startVirtualThread(() -> scene.probe().handOver(leader.get(), successor));
         int written = 0;
         // Early writes could arrive before the transfer starts.
         Waiting.pass(Duration.ofSeconds(1));
@@ -43,12 +43,12 @@ final class DeadHeir {
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         String what =
                 "%s was told to hand over to %s, which is dead, and tried for %d ms"
-                        .formatted(leader.get().name(), heir.name(), took.toMillis());
+                        .formatted(leader.get().name(), successor.name(), took.toMillis());
         if (written == 0 && took.compareTo(LONGEST_TRY) > 0) {
             scene.journal().anomaly(what + ": nothing was written meanwhile");
         } else {
             scene.journal().event(what);
         }
-        return Optional.of(heir::start);
+        return Optional.of(successor::start);
     }
 }

@@ -1,0 +1,85 @@
+package concord.reliability.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.reliability.world.Machine;
+import concord.testkit.Answer;
+import concord.testkit.History;
+import concord.testkit.History.Outcome;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to one member that reconnects after a failure.
+final class ReconnectingLink {
+
+    private static final int PATIENCE_MILLIS = 4_000;
+
+    private final int client;
+    private final Protocol protocol;
+    private final List<Machine> machines;
+    private Machine machine;
+    private @Nullable Link link;
+
+    /// @param client the number of its client in the history
+    ReconnectingLink(int client, Protocol protocol, List<Machine> machines, Machine first) {
+        this.client = client;
+        this.protocol = protocol;
+        this.machines = machines;
+        this.machine = first;
+    }
+
+    /// The member at the other end.
+    Machine machine() {
+        return machine;
+    }
+
+    /// Makes a call and counts it.
+    ///
+    /// @return the call with its outcome; empty if there is no connection, so nothing was sent
+    Optional<History.Call> call(Call call, LongSupplier clock, Tally tally) {
+        try {
+            if (link == null) {
+                link = protocol.connect(machine, PATIENCE_MILLIS);
+            }
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        String label = protocol.label(call.kind());
+        long start = clock.getAsLong();
+        Outcome outcome = Outcome.UNKNOWN;
+        Answer answer = null;
+        try {
+            JsonNode response = link.call(call.request());
+            if (Connection.isOk(response)) {
+                tally.count(label, response.path("done").asBoolean(true) ? "ok" : "not done");
+                outcome = Outcome.ANSWERED;
+                answer = call.answer(response);
+            } else {
+                String code = response.path("code").asText();
+                tally.refused(label, code, response.path("message").asText());
+                outcome = code.equals("OVERLOADED") ? Outcome.FAILED : Outcome.UNKNOWN;
+            }
+        } catch (IOException e) {
+            tally.count(label, "no answer");
+            close();
+        }
+        return Optional.of(
+                new History.Call(client, call.ask(), start, clock.getAsLong(), outcome, answer));
+    }
+
+    /// Switches to a random member.
+    void move(RandomGenerator random) {
+        close();
+        machine = machines.get(random.nextInt(machines.size()));
+    }
+
+    void close() {
+        if (link != null) {
+            link.close();
+            link = null;
+        }
+    }
+}
