@@ -39,6 +39,8 @@ public final class Loader {
         this.listener = listener;
     }
 
+    /// Stores the documents that are missing.
+    ///
     /// @throws CompletionException if a request fails, after all in-flight requests have completed
     public void load(List<Document> documents) {
         List<Document> missing = new ArrayList<>();

@@ -32,7 +32,7 @@ record HttpCrashTarget(Path data, Path log) implements CrashTarget {
         String[] start = {
             "start", "--http-port=0", "--data-dir=" + data, "--snapshot-log-bytes=1MiB"
         };
-        try (ServerProcess server = Image.concord(log.getParent(), start)) {
+        try (ServerProcess server = Image.concord(log.resolveSibling("."), start)) {
             ProcessHandle.of(server.pid()).ifPresent(kill::arm);
             address(server).ifPresent(address -> load(address, ledger, server));
             ServerProcess.End end = server.terminate().end();
