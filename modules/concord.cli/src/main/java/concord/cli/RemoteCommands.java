@@ -15,8 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /// The commands that use a server.
 ///
-/// To add one, declare it with [concord.cli.command.Command] in a class of this package, implement
-/// it with a [concord.cli.command.Call], and list it here.
+/// To add one, declare it with a `Command`, implement it with a `Call`, and list it here.
 public final class RemoteCommands {
 
     private RemoteCommands() {}
