@@ -110,7 +110,7 @@
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
 
     <!-- A module may override these: options of the test JVM, annotation processing. -->
-    <test.jvm.args/>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
     <!-- Tests are over before a second compiler or collector has paid for itself. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tests/logging.properties</test.jvm>
     <!-- The same holds for the servers that they start. AotCacheIT tests the check of the cache. -->

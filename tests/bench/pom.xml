@@ -19,7 +19,6 @@
     <snappy.version>1.1.10.5</snappy.version>
     <compiler.proc>full</compiler.proc>
     <!-- As Peer.JRAFT asks for. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <dependencies>

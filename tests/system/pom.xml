@@ -15,7 +15,6 @@
 
   <properties>
     <tests.parallel>true</tests.parallel>
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <dependencies>

@@ -16,7 +16,6 @@
   <description>Tests the image with etcdctl and jetcd; not in the image</description>
 
   <properties>
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
     <!-- The version that jetcd's Vert.x needs. -->
     <netty.version>4.2.15.Final</netty.version>
   </properties>
