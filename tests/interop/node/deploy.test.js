@@ -8,7 +8,7 @@ import ts from 'typescript';
 import { parseAllDocuments } from 'yaml';
 
 const here = import.meta.dirname;
-const deploy = join(here, '..', '..', 'deploy');
+const deploy = join(here, '..', '..', '..', 'deploy');
 const folder = mkdtempSync(join(here, 'checked-'));
 after(() => rmSync(folder, { recursive: true }));
 
@@ -81,7 +81,7 @@ test('what the manifests select is there', () => {
 });
 
 test('every variable of the containers is a setting', () => {
-  const page = readFileSync(join(here, '..', '..', 'docs', 'configuration.md'), 'utf8');
+  const page = readFileSync(join(here, '..', '..', '..', 'docs', 'configuration.md'), 'utf8');
   const set = manifests().find(({ kind }) => kind === 'StatefulSet');
   const dockerfile = readFileSync(join(deploy, 'docker', 'Dockerfile'), 'utf8');
   const names = set.spec.template.spec.containers[0].env.map(({ name }) => name);

@@ -17,7 +17,7 @@ public class Visits implements QuarkusApplication {
 
     @Override
     public int run(String... arguments) {
-        IO.println("Visit " + visits.add(1) + ", counted by Concord " + Concord.version());
+        System.out.println("Visit " + visits.add(1) + ", counted by Concord " + Concord.version());
         return 0;
     }
 }

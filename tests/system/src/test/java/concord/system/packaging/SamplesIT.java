@@ -84,7 +84,9 @@ class SamplesIT {
         Path project = copy("examples/quarkus", "quarkus");
         run("mvn -q package", project);
         for (int visit = 1; visit <= 2; visit++) {
-            String printed = run("java -jar target/quarkus-app/quarkus-run.jar", project);
+            String debug = "-Dquarkus.log.category.concord.level=DEBUG";
+            String printed =
+                    run("java " + debug + " -jar target/quarkus-app/quarkus-run.jar", project);
             assertContains("Visit " + visit + ", counted by Concord \\d+\\.\\d+", printed);
             assertContains("Member \\S+ is closed", printed);
             assertFalse(

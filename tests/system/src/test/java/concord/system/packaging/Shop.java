@@ -71,7 +71,7 @@ final class Shop implements AutoCloseable {
                                 "-jar",
                                 "target/shop.jar",
                                 "--server.port=" + port,
-                                "--logging.level.org.apache.ratis.server.RaftServer=INFO",
+                                "--logging.level.org.apache.ratis.server.RaftServer=DEBUG",
                                 "--concord.locks.ttl=5s"));
         settings(project, node, members)
                 .forEach((name, value) -> arguments.add("--concord." + name + "=" + value));
