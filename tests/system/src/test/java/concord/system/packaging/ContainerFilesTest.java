@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The files that start containers.
@@ -26,6 +27,7 @@ class ContainerFilesTest {
     }
 
     @Test
+    @Tag("system")
     void theSecretThatTheManifestsAskForIsAToken() throws Exception {
         for (String file : List.of("deploy/kubernetes/concord.yaml", "docs/deployment.md")) {
             String token = found(SECRET, text(file)).group(1);
