@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class StartAndStopIT {
 
     /// Not an error: root in a container commonly writes to a volume of the host's user.
     @Test
+    @Tag("system")
     void aStartOnTheDataOfAnotherUserWarns() throws IOException {
         Files.setOwner(
                 Files.createDirectory(directory.resolve("data")),
