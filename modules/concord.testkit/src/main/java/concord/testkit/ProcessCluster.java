@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 public final class ProcessCluster implements AutoCloseable {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
     private record Ports(int http, int raft, int metrics) {}
 
@@ -82,34 +83,33 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private void run(String id, Path program) {
-        ProcessBuilder process =
-                ServerProcess.prepare(
-                        new ArrayList<>(
-                                List.of(
-                                        program.toString(),
-                                        "start",
-                                        "--node-id",
-                                        id,
-                                        "--cluster-name",
-                                        "test",
-                                        "--data-dir",
-                                        directory.resolve(id).toString(),
-                                        "--http-port",
-                                        Integer.toString(of(id).http),
-                                        "--metrics-port",
-                                        Integer.toString(of(id).metrics),
-                                        "--raft-host",
-                                        "127.0.0.1",
-                                        "--raft-port",
-                                        Integer.toString(of(id).raft),
-                                        "--cluster-members",
-                                        ports.entrySet().stream()
-                                                .map(each ->
-                                                        each.getKey()
-                                                                + "@127.0.0.1:"
-                                                                + each.getValue().raft)
-                                                .collect(Collectors.joining(",")))));
-        process.command().addAll(options);
+        String members =
+                ports.entrySet().stream()
+                        .map(each -> each.getKey() + "@127.0.0.1:" + each.getValue().raft)
+                        .collect(Collectors.joining(","));
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                program.toString(),
+                                "start",
+                                "--node-id",
+                                id,
+                                "--cluster-name",
+                                "test",
+                                "--data-dir",
+                                directory.resolve(id).toString(),
+                                "--http-port",
+                                Integer.toString(of(id).http),
+                                "--metrics-port",
+                                Integer.toString(of(id).metrics),
+                                "--raft-host",
+                                "127.0.0.1",
+                                "--raft-port",
+                                Integer.toString(of(id).raft),
+                                "--cluster-members",
+                                members));
+        command.addAll(options);
+        ProcessBuilder process = ServerProcess.prepare(command);
         process.redirectErrorStream(true);
         process.redirectOutput(
                 ProcessBuilder.Redirect.appendTo(directory.resolve(id + ".log").toFile()));
@@ -217,17 +217,20 @@ public final class ProcessCluster implements AutoCloseable {
 
     /// Kills a member as `kill -9` does and waits until it is gone.
     public void kill(String id) {
-        process(id).kill().end();
-        running.remove(id);
+        awaitEnd(id, process(id).kill());
     }
 
     /// Stops a member gracefully with SIGTERM and waits for it to exit.
     ///
     /// @return its exit code
     public int stop(String id) {
-        int code = process(id).terminate().end().code();
+        return awaitEnd(id, process(id).terminate());
+    }
+
+    private int awaitEnd(String id, ServerProcess process) {
+        Await.until(() -> id + " to exit", STOP_LIMIT, () -> !process.isAlive());
         running.remove(id);
-        return code;
+        return process.end().code();
     }
 
     /// Restarts a killed or stopped member and waits until it is ready.
