@@ -4,7 +4,6 @@ import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
-import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Surroundings;
 import concord.raft.commit.Router;
 import concord.raft.config.NetworkSettings;
@@ -348,8 +347,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     @Override
-    public EngineStatus status(Optional<String> problem) {
-        return super.status(problem.or(discovery::problem));
+    public Optional<String> problem() {
+        return discovery.problem();
     }
 
     @Override

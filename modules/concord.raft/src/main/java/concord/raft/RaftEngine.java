@@ -405,7 +405,7 @@ final class RaftEngine implements Engine, LogListener {
         if (why != null) {
             return RaftMember.stopped(Optional.of(why));
         }
-        return mode.status(disk.problem());
+        return mode.status(disk.problem().or(mode::problem));
     }
 
     @Override
@@ -417,31 +417,33 @@ final class RaftEngine implements Engine, LogListener {
     public void close() {
         closing.lock();
         try {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            String why = "member " + node + " is closed";
-            boolean wasServing = stopped.get() == null;
-            committer.budget().end(why);
-            if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
-                mode.leave();
-                committer.budget().drain(DRAIN_LIMIT.toNanos());
-            }
-            // An interrupt may only end the wait above: writing from an interrupted thread closes
-            // the
-            // channel, and a component left open would keep its files.
-            boolean wasInterrupted = Thread.interrupted();
-            try {
-                end(why, wasServing);
-            } finally {
-                directory.close();
-                if (wasInterrupted) {
-                    Thread.currentThread().interrupt();
-                }
+            if (!closed) {
+                closed = true;
+                leaveAndEnd();
             }
         } finally {
             closing.unlock();
+        }
+    }
+
+    private void leaveAndEnd() {
+        String why = "member " + node + " is closed";
+        boolean wasServing = stopped.get() == null;
+        committer.budget().end(why);
+        if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
+            mode.leave();
+            committer.budget().drain(DRAIN_LIMIT.toNanos());
+        }
+        // An interrupt may only end the wait above: writing from an interrupted thread closes the
+        // channel, and a component left open would keep its files.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            end(why, wasServing);
+        } finally {
+            directory.close();
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

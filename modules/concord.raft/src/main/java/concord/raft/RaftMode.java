@@ -87,6 +87,11 @@ interface RaftMode extends AutoCloseable {
     /// @param stopped supplies the reason the member stopped, or null while it runs
     default void awaitReady(Supplier<@Nullable String> stopped) {}
 
+    /// A reason not to be ready that leaves Raft working.
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
+
     /// Runs periodic maintenance. Called by one thread.
     default void maintain() {}
 

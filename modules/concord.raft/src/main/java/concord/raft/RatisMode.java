@@ -123,7 +123,7 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
     }
 
     @Override
-    public EngineStatus status(Optional<String> problem) {
+    public final EngineStatus status(Optional<String> problem) {
         return raft().status(noLeaderReason().or(() -> problem));
     }
 
