@@ -310,21 +310,7 @@ public final class Concord implements AutoCloseable {
     public List<String> serve() {
         lifecycle.lock();
         try {
-            for (EndpointProvider provider : EndpointProvider.linked()) {
-                try {
-                    if (provider.isEnabled(settings)) {
-                        endpoints.add(provider.start(settings, this));
-                    }
-                } catch (LinkageError e) {
-                    throw new ConcordException.OpenFailed(
-                            "the server cannot start, because an incompatible version of a library"
-                                    + " precedes Concord's on the class path: "
-                                    + e
-                                    + ". Put Concord's version first, or run the server in a separate"
-                                    + " process",
-                            e);
-                }
-            }
+            EndpointProvider.linked().forEach(this::start);
             if (endpoints.isEmpty()) {
                 throw new ConcordException.OpenFailed(
                         "no server is linked: add the module concord.web, and leave http.enabled on");
@@ -332,6 +318,22 @@ public final class Concord implements AutoCloseable {
             return endpoints.stream().map(EndpointProvider.Endpoint::address).toList();
         } finally {
             lifecycle.unlock();
+        }
+    }
+
+    private void start(EndpointProvider provider) {
+        try {
+            if (provider.isEnabled(settings)) {
+                endpoints.add(provider.start(settings, this));
+            }
+        } catch (LinkageError e) {
+            throw new ConcordException.OpenFailed(
+                    "the server cannot start, because an incompatible version of a library"
+                            + " precedes Concord's on the class path: "
+                            + e
+                            + ". Put Concord's version first, or run the server in a separate"
+                            + " process",
+                    e);
         }
     }
 
