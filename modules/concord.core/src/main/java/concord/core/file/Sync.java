@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /// Makes files and directories durable, on every operating system.
@@ -23,6 +24,13 @@ public final class Sync {
         } else if (!Files.isDirectory(path)) {
             force(path, StandardOpenOption.WRITE);
         }
+    }
+
+    /// Syncs a finished file and durably gives it the name of another in its directory.
+    public static void replace(Path finished, Path target) throws IOException {
+        force(finished);
+        Files.move(finished, target, StandardCopyOption.ATOMIC_MOVE);
+        force(target.resolveSibling("."));
     }
 
     private static void force(Path path, OpenOption access) throws IOException {

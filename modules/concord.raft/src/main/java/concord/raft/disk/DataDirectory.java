@@ -13,7 +13,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -249,9 +248,7 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     static void writeDurably(Path path, CharSequence text) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         Files.writeString(temporary, text);
-        Sync.force(temporary);
-        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        Sync.force(path.resolveSibling("."));
+        Sync.replace(temporary, path);
     }
 
     private static String reason(IOException e) {
