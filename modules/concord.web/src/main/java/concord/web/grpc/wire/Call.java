@@ -100,14 +100,6 @@ public final class Call {
         return budget.queue();
     }
 
-    /// Returns a separate reservation for the buffers of a [HelidonCall].
-    RequestShare bufferRoom(boolean isOpen, boolean isUnary) {
-        if (!isOpen) {
-            return budget.applicationCall();
-        }
-        return isUnary ? budget.healthCheck() : budget.standardCall();
-    }
-
     private static long nanos(Duration duration) {
         return Math.min(TimeUnit.NANOSECONDS.convert(duration), Long.MAX_VALUE / 2);
     }

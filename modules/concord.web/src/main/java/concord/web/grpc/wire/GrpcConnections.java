@@ -7,9 +7,9 @@ import concord.core.spi.RequestObserver.Observation;
 import concord.core.spi.TraceContext;
 import concord.web.http.MemoryBudget;
 import concord.web.http.RequestId;
+import concord.web.http.RequestShare;
 import concord.web.http.TraceHeaders;
 import concord.web.http.WrappedContext;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
@@ -278,9 +278,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                 messageTimeout,
                                 atEnd);
                 if (method.handler() instanceof HelidonService service) {
-                    boolean isUnary = method.descriptor().getType() == MethodType.UNARY;
+                    RequestShare buffers = service.room(budget, method.descriptor().getType());
                     stream.leaveTo(
-                            new HelidonCall(service, isUnary, call, outgoing, stream, helidon));
+                            new HelidonCall(service, buffers, call, outgoing, stream, helidon));
                 }
                 return stream;
             } catch (RefusalException e) {

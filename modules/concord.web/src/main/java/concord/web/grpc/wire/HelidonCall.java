@@ -90,10 +90,11 @@ final class HelidonCall {
 
     private int writeBytes = BUFFER_BYTES;
 
+    /// @param room counts the buffers
     /// @param handlers creates Helidon's handler for the stream
     HelidonCall(
             HelidonService service,
-            boolean isUnary,
+            RequestShare room,
             Call call,
             Outgoing outgoing,
             Host host,
@@ -103,7 +104,7 @@ final class HelidonCall {
         this.outgoing = outgoing;
         this.host = host;
         this.handlers = handlers;
-        this.room = call.bufferRoom(service.isOpen(), isUnary);
+        this.room = room;
         call.whenOver(() -> {
             room.close();
             over.countDown();

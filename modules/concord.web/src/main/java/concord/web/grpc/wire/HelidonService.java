@@ -2,7 +2,10 @@ package concord.web.grpc.wire;
 
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
+import concord.web.http.MemoryBudget;
+import concord.web.http.RequestShare;
 import io.grpc.Context;
+import io.grpc.MethodDescriptor.MethodType;
 import io.helidon.webserver.grpc.GrpcService;
 import java.util.function.Function;
 
@@ -21,6 +24,14 @@ public record HelidonService(GrpcService service, boolean isOpen, Function<Call,
     /// Returns a service whose calls have to be admitted.
     public static HelidonService guarded(GrpcService service, Function<Call, Context> admission) {
         return new HelidonService(service, false, admission);
+    }
+
+    /// Returns an empty share for the buffers of a call.
+    RequestShare room(MemoryBudget budget, MethodType type) {
+        if (!isOpen) {
+            return budget.applicationCall();
+        }
+        return type == MethodType.UNARY ? budget.healthCheck() : budget.standardCall();
     }
 
     /// Finds the service in its proto file, by its full or its simple name.
