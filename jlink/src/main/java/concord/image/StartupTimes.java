@@ -1,9 +1,8 @@
 package concord.image;
 
+import concord.testkit.FreePorts;
 import concord.testkit.ServerProcess;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -99,8 +98,8 @@ public final class StartupTimes {
         }
     }
 
-    private static long cluster(Candidate candidate, Scratch scratch) throws IOException {
-        List<Integer> ports = freePorts();
+    private static long cluster(Candidate candidate, Scratch scratch) {
+        List<Integer> ports = FreePorts.find(3);
         String all = "n0@127.0.0.1:%d,n1@127.0.0.1:%d,n2@127.0.0.1:%d".formatted(ports.toArray());
         List<ServerProcess> members = new ArrayList<>();
         long start = System.nanoTime();
@@ -121,15 +120,6 @@ public final class StartupTimes {
             return System.nanoTime() - start;
         } finally {
             members.forEach(member -> member.kill().end());
-        }
-    }
-
-    private static List<Integer> freePorts() throws IOException {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (var one = new ServerSocket(0, 1, loopback);
-                var two = new ServerSocket(0, 1, loopback);
-                var three = new ServerSocket(0, 1, loopback)) {
-            return List.of(one.getLocalPort(), two.getLocalPort(), three.getLocalPort());
         }
     }
 

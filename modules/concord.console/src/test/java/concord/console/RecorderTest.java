@@ -11,6 +11,7 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.testkit.Await;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
@@ -66,9 +67,7 @@ class RecorderTest {
         try (Concord concord =
                 Concord.inMemory(
                         Settings.defaults(), List.of(failing, recorder), Surroundings.REAL)) {
-            while (concord.status().ready()) {
-                Thread.sleep(20);
-            }
+            Await.until("a measurement fails", () -> !concord.status().ready());
             assertTrue(concord.status().problem().orElseThrow().contains("StackOverflowError"));
         }
     }

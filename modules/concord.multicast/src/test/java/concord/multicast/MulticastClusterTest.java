@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
+import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -47,9 +48,9 @@ class MulticastClusterTest {
             assertEquals(first.cluster().identity(), second.cluster().identity());
 
             isBroken.set(true);
-            while (!first.status().problem().orElse("").contains("discovery has stopped")) {
-                Thread.sleep(20);
-            }
+            Await.until(
+                    "discovery stops",
+                    () -> first.status().problem().orElse("").contains("discovery has stopped"));
             assertFalse(first.status().ready());
         }
     }
