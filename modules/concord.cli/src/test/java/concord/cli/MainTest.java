@@ -82,7 +82,9 @@ class MainTest {
     void helpOfStartNamesEverySettingWithItsDefaultAndWhatIsAllowed() {
         assertEquals(ExitCode.OK, concord("start", "--help"));
 
-        String help = out().replaceAll("\\s", "");
+        // A line may also break at punctuation.
+        String breaks = " ?(\\p{Punct}) ?";
+        String help = out().replaceAll("\\s+", " ").replaceAll(breaks, "$1");
         for (Setting<?> setting : Settings.known()) {
             String value = setting.defaultText().isEmpty() ? "none" : setting.defaultText();
             String entry =
@@ -92,7 +94,7 @@ class MainTest {
                                     setting.description(),
                                     value,
                                     setting.allowed());
-            assertTrue(help.contains(entry.replace(" ", "")), entry);
+            assertTrue(help.contains(entry.replaceAll(breaks, "$1")), entry);
         }
     }
 
