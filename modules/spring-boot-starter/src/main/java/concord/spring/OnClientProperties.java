@@ -9,7 +9,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /// Matches if any `concord.client` property is set, even a misspelled one. Falling back to an
-/// embedded member would give each instance a store of its own, and locks that exclude nobody.
+/// embedded member would give each instance a store of its own, without mutual exclusion.
 final class OnClientProperties implements Condition {
 
     private static final ConfigurationPropertyName CLIENT =
