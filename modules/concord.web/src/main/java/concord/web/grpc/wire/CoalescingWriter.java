@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -13,8 +15,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Coalesces the writes of all calls on a connection. A sender thread writes everything that
-/// accumulated during its previous write. A lone call is sent immediately; under load, dozens of
-/// frames share one socket write, and no call waits for it.
+/// accumulated during its previous write. Under load, dozens of frames share one socket write, and
+/// no call waits for it. A lone call sends its short response itself ([#sendHeld]).
+///
+/// The answer to a PING waits briefly for other frames. gRPC clients send one after each response,
+/// to size their window, and it would double the packets of a lone caller.
 ///
 /// Writers block while more than [#ROOM_BYTES] are pending, so a slow client costs at most twice
 /// that. After a write fails, all later writes fail.
@@ -35,6 +40,10 @@ final class CoalescingWriter implements WholeWriter {
     private static final int WORTH_SENDING_BYTES = 4 << 10;
     private static final long CLOSE_MILLIS = 1_000;
 
+    private static final Executor SOON =
+            CompletableFuture.delayedExecutor(
+                    20, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
     private final DataWriter socket;
     private final Inspector inspector;
     private final BooleanSupplier expectsMore;
@@ -45,11 +54,13 @@ final class CoalescingWriter implements WholeWriter {
     private byte[] gathered = new byte[FIRST_BYTES];
     private int length;
 
-    /// The buffer being sent, confined to the sender thread.
+    /// The buffer being sent, confined to the thread that sends.
     private byte[] sending = new byte[FIRST_BYTES];
 
     private @Nullable Thread sender;
     private boolean waiting;
+    private boolean isFlushing;
+    private boolean isWakeScheduled;
     private boolean closing;
     private boolean ended;
     private @Nullable RuntimeException failure;
@@ -84,23 +95,27 @@ final class CoalescingWriter implements WholeWriter {
     private int take() throws InterruptedException {
         lock.lock();
         try {
-            while (length == 0 && !closing) {
+            while ((length == 0 && !closing) || isFlushing) {
                 waiting = true;
                 work.await();
             }
             if (length < WORTH_SENDING_BYTES && expectsMore.getAsBoolean()) {
                 letOthersWrite();
             }
-            byte[] taken = gathered;
-            gathered = sending.length > ROOM_BYTES ? new byte[FIRST_BYTES] : sending;
-            sending = taken;
-            int bytes = length;
-            length = 0;
-            room.signalAll();
-            return bytes;
+            return swap();
         } finally {
             lock.unlock();
         }
+    }
+
+    private int swap() {
+        byte[] taken = gathered;
+        gathered = sending.length > ROOM_BYTES ? new byte[FIRST_BYTES] : sending;
+        sending = taken;
+        int bytes = length;
+        length = 0;
+        room.signalAll();
+        return bytes;
     }
 
     /// The scheduler runs this thread right after the call that woke it, ahead of the other calls
@@ -130,6 +145,22 @@ final class CoalescingWriter implements WholeWriter {
     public void writeNow(BufferData buffer) {
         lock.lock();
         try {
+            hold(buffer);
+            if (!isOnlyPing()) {
+                wake();
+            } else if (!isWakeScheduled) {
+                isWakeScheduled = true;
+                SOON.execute(this::wakeLate);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Adds frames that need not be sent before [#sendHeld].
+    void hold(BufferData buffer) {
+        lock.lock();
+        try {
             awaitRoom();
             check();
             int more = buffer.available();
@@ -141,10 +172,75 @@ final class CoalescingWriter implements WholeWriter {
             inspector.at(gathered, from, length);
             if (sender == null) {
                 sender = Thread.ofVirtual().name("concord-writes").start(this::send);
-            } else if (waiting) {
-                waiting = false;
-                work.signal();
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Has the pending bytes sent. If they are few and no other call is open, this thread sends
+    /// them, which is quicker than waking the sender. It may then block on the client.
+    void sendHeld() {
+        int bytes;
+        lock.lock();
+        try {
+            if (!waiting
+                    || isFlushing
+                    || closing
+                    || length == 0
+                    || length > WORTH_SENDING_BYTES
+                    || expectsMore.getAsBoolean()) {
+                wake();
+                return;
+            }
+            isFlushing = true;
+            bytes = swap();
+        } finally {
+            lock.unlock();
+        }
+        RuntimeException why = null;
+        try {
+            socket.writeNow(BufferData.create(sending, 0, bytes));
+        } catch (RuntimeException e) {
+            why = e;
+        } finally {
+            flushed(why);
+        }
+    }
+
+    private void flushed(@Nullable RuntimeException why) {
+        lock.lock();
+        try {
+            isFlushing = false;
+            if (why != null) {
+                length = 0; // nothing may follow a gap
+                closing = true;
+            }
+            wake();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isOnlyPing() {
+        return length >= Frame.HEADER_BYTES
+                && Frame.type(gathered, 0) == Frame.PING
+                && Frame.end(gathered, 0) == length;
+    }
+
+    /// Wakes the sender if it has something to do.
+    private void wake() {
+        if (waiting && !isFlushing && (length > 0 || closing)) {
+            waiting = false;
+            work.signal();
+        }
+    }
+
+    private void wakeLate() {
+        lock.lock();
+        try {
+            isWakeScheduled = false;
+            wake();
         } finally {
             lock.unlock();
         }

@@ -14,8 +14,10 @@ import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
 import io.helidon.http.HeaderNames;
+import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
 import io.helidon.http.WritableHeaders;
+import io.helidon.http.http2.FlowControl;
 import io.helidon.http.http2.Http2Headers;
 import io.helidon.http.http2.Http2Settings;
 import io.helidon.http.http2.Http2StreamState;
@@ -29,12 +31,15 @@ import io.helidon.webserver.grpc.GrpcProtocolSelector;
 import io.helidon.webserver.http2.Http2Config;
 import io.helidon.webserver.http2.Http2ConnectionSelector;
 import io.helidon.webserver.http2.spi.Http2SubProtocolSelector;
+import io.helidon.webserver.http2.spi.Http2SubProtocolSelector.SubProtocolHandler;
 import io.helidon.webserver.http2.spi.SubProtocolResult;
 import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +49,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Handles HTTP/2 connections. Requests with the gRPC content type become calls; all others go to
 /// the HTTP routes.
@@ -110,18 +116,8 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
 
     @Override
     public ServerConnection connection(ConnectionContext context) {
-        var streams = new Streams();
-        var writes =
-                new CoalescingWriter(
-                        context.dataWriter(), streams::sent, () -> !streams.areAnswered());
-        var frames = new ReceivedFrames(context.dataReader(), writes, streams, headersMaxBytes);
-        ConnectionContext wrapped =
-                new WrappedContext(
-                        context,
-                        frames.reader(),
-                        new WindowUpdates(new PlainHeaders(writes), streams));
-        Connection connection = new Connection(http2.connection(wrapped), wrapped, streams, writes);
-        connections.put(wrapped, connection);
+        Connection connection = new Connection(context);
+        connections.put(connection.context, connection);
         return connection;
     }
 
@@ -151,15 +147,6 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         if (connection == null) {
             throw new CloseConnectionException("the connection is closed");
         }
-        String id = RequestId.of(headers.httpHeaders());
-        var outgoing =
-                new Outgoing(
-                        connection.writes,
-                        streamId,
-                        connection.streams,
-                        flowControl.outbound(),
-                        connection.room,
-                        id);
         Function<Http2StreamWriter, SubProtocolHandler> helidon =
                 output ->
                         Helidon.SELECTOR
@@ -175,7 +162,20 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                         Http2StreamState.OPEN,
                                         methods.router())
                                 .subProtocol();
-        return new SubProtocolResult(true, connection.begin(headers, id, outgoing, helidon));
+        FlowControl.Outbound window = flowControl.outbound();
+        LiveStream stream =
+                connection.begin(
+                        streamId,
+                        new CallHead(headers.path(), headers.httpHeaders()),
+                        SendWindow.of(window),
+                        helidon,
+                        ended -> {
+                            connection.calls.remove(ended);
+                            if (ended.isFinished()) {
+                                connection.whole.borrow(window);
+                            }
+                        });
+        return new SubProtocolResult(true, stream);
     }
 
     /// Helidon's gRPC, loaded at its first call.
@@ -192,33 +192,59 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                         WritableHeaders.create().set(HeaderNames.CONTENT_TYPE, CallHeaders.TYPE));
     }
 
-    private final class Connection implements ServerConnection {
+    private final class Connection implements ServerConnection, WholeCalls.Host {
 
         private final ServerConnection http2;
         private final ConnectionContext context;
-        private final Streams streams;
+        private final Streams streams = new Streams();
+        private final WholeCalls whole;
         private final CoalescingWriter writes;
         private final Lock room = new ReentrantLock();
         private final Set<LiveStream> calls = ConcurrentHashMap.newKeySet();
         private volatile boolean ended;
 
-        Connection(
-                ServerConnection http2,
-                ConnectionContext context,
-                Streams streams,
-                CoalescingWriter writes) {
-            this.http2 = http2;
-            this.context = context;
-            this.streams = streams;
-            this.writes = writes;
+        Connection(ConnectionContext socket) {
+            this.writes =
+                    new CoalescingWriter(
+                            socket.dataWriter(), streams::sent, () -> !streams.areAnswered());
+            var updates = new WindowUpdates(new PlainHeaders(writes), streams);
+            this.whole = new WholeCalls(this, streams, updates);
+            var frames =
+                    new ReceivedFrames(
+                            socket.dataReader(), writes, streams, whole, headersMaxBytes);
+            this.context = new WrappedContext(socket, frames.reader(), updates);
+            this.http2 = GrpcConnections.this.http2.connection(context);
         }
 
+        @Override
+        public boolean isUnary(String path) {
+            Method<?, ?> method = methods.find(path);
+            return method != null
+                    && method.handler() instanceof Method.Handler
+                    && !method.clientStreams()
+                    && !method.serverStreams();
+        }
+
+        @Override
+        public void start(Runnable call) {
+            context.executor().execute(call);
+        }
+
+        @Override
+        public LiveStream begin(int stream, CallHead head, SendWindow window) {
+            return begin(stream, head, window, null, calls::remove);
+        }
+
+        /// @param helidon starts Helidon's handler; null if the method does not need it
         LiveStream begin(
-                Http2Headers headers,
-                String requestId,
-                Outgoing outgoing,
-                Function<Http2StreamWriter, SubProtocolHandler> helidon) {
-            LiveStream stream = stream(headers, requestId, outgoing, helidon);
+                int id,
+                CallHead head,
+                SendWindow window,
+                @Nullable Function<Http2StreamWriter, SubProtocolHandler> helidon,
+                Consumer<LiveStream> atEnd) {
+            String requestId = RequestId.of(head.metadata());
+            var outgoing = new Outgoing(writes, id, streams, window, room, requestId);
+            LiveStream stream = stream(head, requestId, outgoing, helidon, atEnd);
             calls.add(stream);
             if (ended) {
                 stream.connectionLost();
@@ -227,14 +253,15 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         }
 
         private LiveStream stream(
-                Http2Headers headers,
+                CallHead head,
                 String requestId,
                 Outgoing outgoing,
-                Function<Http2StreamWriter, SubProtocolHandler> helidon) {
-            Consumer<LiveStream> atEnd = calls::remove;
-            Method<?, ?> method = methods.find(headers.path());
+                @Nullable Function<Http2StreamWriter, SubProtocolHandler> helidon,
+                Consumer<LiveStream> atEnd) {
+            Headers headers = head.metadata();
+            Method<?, ?> method = methods.find(head.path());
             SocketAddress remote = context.remotePeer().address();
-            TraceContext parent = TraceHeaders.of(headers.httpHeaders());
+            TraceContext parent = TraceHeaders.of(headers);
             Observation seen =
                     observer.begin(
                             new RequestObserver.Request(
@@ -248,17 +275,17 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                     throw Refusal.of(
                                     Status.Code.UNIMPLEMENTED,
                                     "unknown method "
-                                            + headers.path()
+                                            + head.path()
                                             + "; use server reflection to list the methods")
                             .exception();
                 }
-                CallHeaders.check(headers.httpHeaders());
-                var timeout = CallHeaders.timeout(headers.httpHeaders());
+                CallHeaders.check(headers);
+                var timeout = CallHeaders.timeout(headers);
                 TraceContext trace = seen.trace().isPresent() ? seen.trace() : parent;
                 MemoryBudget budget = GrpcConnections.this.room;
                 var call =
                         new Call(
-                                headers.httpHeaders(),
+                                headers,
                                 new CurrentRequest(requestId, trace),
                                 Arrival.Entrance.GRPC,
                                 context.remotePeer(),
@@ -274,10 +301,10 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                 new Deframer(
                                         messageMaxBytes,
                                         budget.request(),
-                                        CallHeaders.isGzip(headers.httpHeaders())),
+                                        CallHeaders.isGzip(headers)),
                                 messageTimeout,
                                 atEnd);
-                if (method.handler() instanceof HelidonService service) {
+                if (helidon != null && method.handler() instanceof HelidonService service) {
                     RequestShare buffers = service.room(budget, method.descriptor().getType());
                     stream.leaveTo(
                             new HelidonCall(service, buffers, call, outgoing, stream, helidon));
@@ -305,7 +332,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         @Override
         public Duration idleTime() {
             calls.forEach(LiveStream::checkTimeout);
-            return streams.areAnswered() ? http2.idleTime() : Duration.ZERO;
+            return streams.areAnswered()
+                    ? Collections.min(List.of(http2.idleTime(), whole.idleTime()))
+                    : Duration.ZERO;
         }
 
         @Override

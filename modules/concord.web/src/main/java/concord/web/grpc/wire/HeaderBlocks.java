@@ -8,7 +8,9 @@ import io.helidon.http.http2.Http2Exception;
 import io.helidon.http.http2.Http2HuffmanDecoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Rewrites one peer's HPACK header blocks (RFC 7541) so that they need no dynamic table.
@@ -51,7 +53,7 @@ final class HeaderBlocks {
     private static final int RESIZED = 0x20;
 
     /// @param nameIndex the name's index in the static table, or 0 for a literal name
-    private record Field(int nameIndex, String name, String value) {
+    record Field(int nameIndex, String name, String value) {
 
         int size() {
             return name.length() + value.length() + OVERHEAD_BYTES;
@@ -67,6 +69,17 @@ final class HeaderBlocks {
         }
     }
 
+    /// The static table's `:method: POST`, and its two schemes.
+    private static final Map<Integer, Field> OF_CALLS =
+            Map.of(
+                    3, new Field(3, ":method", "POST"),
+                    6, new Field(6, ":scheme", "http"),
+                    7, new Field(7, ":scheme", "https"));
+
+    /// Stands for any other field of the static table.
+    private static final Field UNUSUAL = new Field(0, "", "");
+
+    private final List<Field> fields = new ArrayList<>();
     private final Http2HuffmanDecoder huffman = Http2HuffmanDecoder.create();
     private final int maxBytes;
 
@@ -94,6 +107,7 @@ final class HeaderBlocks {
     byte @Nullable [] writtenOut(byte[] encoded) {
         block = encoded;
         at = 0;
+        fields.clear();
         boolean begun = false;
         var result = new ByteArrayOutputStream(2 * encoded.length);
         while (at < block.length) {
@@ -107,7 +121,10 @@ final class HeaderBlocks {
             }
             begun = true;
             if (first > INDEXED && first <= INDEXED + STATIC_NAMES.size()) {
-                result.write(first);
+                if (result.size() <= maxBytes) {
+                    result.write(first);
+                    fields.add(OF_CALLS.getOrDefault(first - INDEXED, UNUSUAL));
+                }
                 at++;
                 continue;
             }
@@ -122,9 +139,15 @@ final class HeaderBlocks {
             }
             if (result.size() <= maxBytes) {
                 field.writeTo(result);
+                fields.add(field);
             }
         }
         return result.size() > maxBytes ? null : result.toByteArray();
+    }
+
+    /// The fields of the last block, unless it was too large.
+    List<Field> fields() {
+        return fields;
     }
 
     /// Reads a literal field.

@@ -7,14 +7,13 @@ import concord.web.http.Share;
 import concord.web.http.Transfer;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
-import io.helidon.common.buffers.DataWriter;
-import io.helidon.http.http2.FlowControl;
 import io.helidon.http.http2.Http2ErrorCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 
 /// The sending side of a stream. Sends block on flow control, so nothing is buffered for a slow
 /// client.
@@ -36,20 +35,20 @@ final class Outgoing {
     /// A larger message is encoded while it is sent, in pieces of this size.
     private static final int PIECE_BYTES = 64 << 10;
 
-    private final DataWriter writer;
+    private final CoalescingWriter writer;
     private final int streamId;
     private final Streams streams;
-    private final FlowControl.Outbound window;
+    private final SendWindow window;
     private final Lock room;
     private final String requestId;
     private boolean begun;
     private boolean withinMessage;
 
     Outgoing(
-            DataWriter writer,
+            CoalescingWriter writer,
             int streamId,
             Streams streams,
-            FlowControl.Outbound window,
+            SendWindow window,
             Lock room,
             String requestId) {
         this.writer = writer;
@@ -143,13 +142,10 @@ final class Outgoing {
             return 0;
         }
         try {
-            int part =
-                    Math.min(
-                            wanted,
-                            Math.min(window.getRemainingWindowSize(), window.maxFrameSize()));
+            int part = Math.min(wanted, window.room());
             if (part > 0) {
                 write(frames(part).data(bytes, at, part));
-                window.decrementWindowSize(part);
+                window.use(part);
             }
             return part;
         } finally {
@@ -186,15 +182,16 @@ final class Outgoing {
     private boolean sentAtOnce(byte[] last) {
         room.lock();
         try {
-            if (last.length > Math.min(window.getRemainingWindowSize(), window.maxFrameSize())) {
+            if (last.length > window.room()) {
                 return false;
             }
-            write(frames(last.length).data(last, 0, last.length).success());
-            window.decrementWindowSize(last.length);
-            return true;
+            write(frames(last.length).data(last, 0, last.length).success(), writer::hold);
+            window.use(last.length);
         } finally {
             room.unlock();
         }
+        writer.sendHeld();
+        return true;
     }
 
     /// Fails the call, and resets the stream if the client is still sending.
@@ -219,8 +216,12 @@ final class Outgoing {
     }
 
     private void write(Frames frames) {
+        write(frames, writer::writeNow);
+    }
+
+    private static void write(Frames frames, Consumer<BufferData> to) {
         try {
-            writer.writeNow(BufferData.create(frames.toByteArray()));
+            to.accept(BufferData.create(frames.toByteArray()));
         } catch (RuntimeException e) {
             throw new ConnectionLostException(e);
         }

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// message in flight. Helidon treats this as a connection error and fails all other calls, although
 /// it affects only the stream (RFC 9113 §5.1).
 ///
+/// A short unary call is not passed on at all ([WholeCalls]).
+///
 /// A frame is examined only when Helidon requests it, so that stream states reflect all earlier
 /// frames.
 final class ReceivedFrames {
@@ -32,6 +34,7 @@ final class ReceivedFrames {
     private final DataReader source;
     private final DataWriter answers;
     private final Streams streams;
+    private final WholeCalls whole;
     private final HeaderBlocks headers;
     private final int headersMaxBytes;
 
@@ -54,7 +57,13 @@ final class ReceivedFrames {
 
     /// @param answers sends frames to the client, bypassing Helidon
     /// @param headersMaxBytes the maximum size of request headers
-    ReceivedFrames(DataReader source, DataWriter answers, Streams streams, int headersMaxBytes) {
+    ReceivedFrames(
+            DataReader source,
+            DataWriter answers,
+            Streams streams,
+            WholeCalls whole,
+            int headersMaxBytes) {
+        this.whole = whole;
         this.source = source;
         this.answers = answers;
         this.streams = streams;
@@ -127,7 +136,7 @@ final class ReceivedFrames {
             if (unfinished != 0) {
                 throw new Http2Exception(Http2ErrorCode.PROTOCOL, "header block is interrupted");
             }
-            return true;
+            return !WholeCalls.mustSee(bytes, at) || Frame.end(bytes, at) <= bytes.length;
         }
         if (block.size() + Frame.length(bytes, at) > PATIENCE * headersMaxBytes) {
             throw new Http2Exception(Http2ErrorCode.ENHANCE_YOUR_CALM, "header block is too large");
@@ -149,7 +158,7 @@ final class ReceivedFrames {
         int from = at + Frame.HEADER_BYTES;
         int end = Frame.end(bytes, at);
         int stream = Frame.stream(bytes, at);
-        boolean whole = Frame.has(Frame.END_HEADERS, bytes, at);
+        boolean isComplete = Frame.has(Frame.END_HEADERS, bytes, at);
         if (unfinished == 0) {
             last = Frame.has(Frame.END_STREAM, bytes, at);
             int padding = 0;
@@ -168,8 +177,8 @@ final class ReceivedFrames {
             block.write(bytes, from, end - from);
         }
         at = end;
-        unfinished = whole ? 0 : stream;
-        if (!whole) {
+        unfinished = isComplete ? 0 : stream;
+        if (!isComplete) {
             return NOTHING;
         }
         byte[] fields = headers.writtenOut(block.toByteArray());
@@ -192,6 +201,8 @@ final class ReceivedFrames {
         }
         if (last) {
             streams.received(stream);
+        } else if (!trailers && isTakenWhole(stream)) {
+            return NOTHING;
         }
         byte[] read = fields == null || trailers ? NOTHING : fields; // trailers are unused
         var frame = new ByteArrayOutputStream(Frame.HEADER_BYTES + read.length);
@@ -201,11 +212,26 @@ final class ReceivedFrames {
         return frame.toByteArray();
     }
 
+    /// Consumes the next frame if it is the only data of a call that needs no stream of Helidon's.
+    private boolean isTakenWhole(int stream) {
+        if (bytes.length - at < Frame.HEADER_BYTES
+                || Frame.type(bytes, at) != Frame.DATA
+                || Frame.flags(bytes, at) != Frame.END_STREAM
+                || Frame.stream(bytes, at) != stream
+                || Frame.end(bytes, at) > bytes.length) {
+            return false;
+        }
+        int end = Frame.end(bytes, at);
+        boolean isTaken = whole.take(stream, headers.fields(), bytes, at + Frame.HEADER_BYTES, end);
+        at = isTaken ? end : at;
+        return isTaken;
+    }
+
     /// Whether to drop the next frame.
     private boolean isLeftOut() {
         int stream = Frame.stream(bytes, at);
         int length = Frame.length(bytes, at);
-        boolean over = streams.isOver(stream);
+        boolean over = whole.sees(bytes, at) || streams.isOver(stream);
         return switch (Frame.type(bytes, at)) {
             case Frame.DATA -> {
                 if (over && length > 0) {

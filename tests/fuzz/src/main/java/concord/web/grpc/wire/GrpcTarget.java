@@ -101,8 +101,10 @@ public final class GrpcTarget implements Target {
         Queue<byte[]> packets = new ArrayDeque<>(List.of(new byte[24])); // the preface
         packets.addAll(packets(bytes, packet));
         WholeWriter answers = _ -> {};
+        var streams = new Streams();
+        var whole = new WholeCalls(null, streams, answers); // starts none without a window
         DataReader reader =
-                new ReceivedFrames(DataReader.create(packets::poll), answers, new Streams(), 512)
+                new ReceivedFrames(DataReader.create(packets::poll), answers, streams, whole, 512)
                         .reader();
         var passed = new ByteArrayOutputStream();
         try {

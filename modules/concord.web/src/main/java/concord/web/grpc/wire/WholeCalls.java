@@ -1,0 +1,216 @@
+package concord.web.grpc.wire;
+
+import io.helidon.common.buffers.BufferData;
+import io.helidon.common.buffers.DataWriter;
+import io.helidon.http.http2.FlowControl;
+import io.helidon.http.http2.Http2ErrorCode;
+import io.helidon.http.http2.Http2Flag;
+import io.helidon.http.http2.Http2FrameHeader;
+import io.helidon.http.http2.Http2FrameTypes;
+import io.helidon.http.http2.Http2RstStream;
+import io.helidon.http.http2.Http2WindowUpdate;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// The unary calls of a connection whose headers and message arrived together, which is how clients
+/// send short ones. They start at once, without a stream of Helidon's, which would cost a third of
+/// the call (ADR 18). This class does for them what that stream would: flow control and resets.
+final class WholeCalls {
+
+    /// Further calls go to Helidon, which enforces the limit on streams.
+    private static final int MAX_CALLS = 1024;
+
+    /// The frame size and window that hold until a peer's SETTINGS change them (RFC 9113 §6.5.2).
+    private static final int FRAME_BYTES = 16_384;
+
+    private static final int WINDOW_BYTES = 65_535;
+    private static final int INITIAL_WINDOW_SIZE = 4;
+    private static final int SETTING_BYTES = 6;
+
+    /// The connection that runs the calls.
+    interface Host {
+
+        /// Whether this is a unary method of the store.
+        boolean isUnary(String path);
+
+        /// Begins a call on the current thread.
+        LiveStream begin(int stream, CallHead head, SendWindow window);
+
+        /// Runs a task on a new thread.
+        void start(Runnable call);
+    }
+
+    private final Host host;
+    private final Streams streams;
+    private final DataWriter out;
+    private final Map<Integer, Whole> calls = new ConcurrentHashMap<>();
+    private volatile int initialWindow = WINDOW_BYTES;
+    private volatile long lastNanos = System.nanoTime();
+    private volatile FlowControl.@Nullable Outbound borrowed;
+
+    /// @param out sends frames to the client
+    WholeCalls(Host host, Streams streams, DataWriter out) {
+        this.host = host;
+        this.streams = streams;
+        this.out = out;
+    }
+
+    /// Takes over the flow control of a call that has ended. Helidon offers no other way to the
+    /// connection's window, so the first call of a connection always has a stream.
+    void borrow(FlowControl.Outbound ended) {
+        if (borrowed == null) {
+            borrowed = ended;
+        }
+    }
+
+    /// Starts a call, if it is of this kind.
+    ///
+    /// @param bytes holds its data between `from` (inclusive) and `to` (exclusive)
+    boolean take(int stream, List<HeaderBlocks.Field> fields, byte[] bytes, int from, int to) {
+        FlowControl.Outbound window = borrowed;
+        if (window == null
+                || stream % 2 == 0
+                || to == from
+                || to - from > FRAME_BYTES
+                || calls.size() >= MAX_CALLS) {
+            return false;
+        }
+        CallHead head = CallHead.of(fields);
+        if (head == null || !host.isUnary(head.path())) {
+            return false;
+        }
+        lastNanos = System.nanoTime();
+        streams.received(stream);
+        out.writeNow(BufferData.create(new Frames(0, 16).room(to - from).toByteArray()));
+        Whole call = new Whole(stream, head, Arrays.copyOfRange(bytes, from, to), window);
+        calls.put(stream, call);
+        host.start(call);
+        return true;
+    }
+
+    /// Whether [#sees] needs the payload of this frame. Helidon rejects one of the wrong size.
+    static boolean mustSee(byte[] bytes, int at) {
+        int length = Frame.length(bytes, at);
+        return switch (Frame.type(bytes, at)) {
+            case Frame.SETTINGS -> length <= FRAME_BYTES && length % SETTING_BYTES == 0;
+            case Frame.WINDOW_UPDATE -> length == Integer.BYTES;
+            default -> false;
+        };
+    }
+
+    /// Applies a frame of the client.
+    ///
+    /// @return whether it belongs to one of these calls, and so must not reach Helidon
+    boolean sees(byte[] bytes, int at) {
+        int type = Frame.type(bytes, at);
+        int payload = at + Frame.HEADER_BYTES;
+        if (type == Frame.SETTINGS && mustSee(bytes, at)) {
+            for (int i = payload; i < Frame.end(bytes, at); i += SETTING_BYTES) {
+                if (bytes[i] == 0 && bytes[i + 1] == INITIAL_WINDOW_SIZE) {
+                    initialWindow = Frame.integer(bytes, i + 2);
+                }
+            }
+        }
+        Whole call = calls.get(Frame.stream(bytes, at));
+        if (call == null) {
+            return false;
+        }
+        if (type == Frame.RST_STREAM) {
+            call.reset();
+        } else if (type == Frame.WINDOW_UPDATE && mustSee(bytes, at)) {
+            call.grant(Frame.integer(bytes, payload) & Integer.MAX_VALUE);
+        }
+        return true;
+    }
+
+    /// The time since the last of these calls began.
+    Duration idleTime() {
+        return Duration.ofNanos(System.nanoTime() - lastNanos);
+    }
+
+    private final class Whole implements Runnable, SendWindow {
+
+        private final int id;
+        private final CallHead head;
+        private final byte[] data;
+        private final FlowControl.Outbound connection;
+
+        /// What the client has granted beyond the initial window, less what was sent.
+        private final AtomicLong balance = new AtomicLong();
+
+        private volatile @Nullable LiveStream stream;
+        private volatile boolean isReset;
+
+        Whole(int id, CallHead head, byte[] data, FlowControl.Outbound connection) {
+            this.id = id;
+            this.head = head;
+            this.data = data;
+            this.connection = connection;
+        }
+
+        @Override
+        public void run() {
+            try {
+                LiveStream begun = host.begin(id, head, this);
+                stream = begun;
+                if (isReset) {
+                    reset();
+                }
+                begun.init();
+                begun.data(
+                        Http2FrameHeader.create(
+                                data.length,
+                                Http2FrameTypes.DATA,
+                                Http2Flag.DataFlags.create(Http2Flag.END_OF_STREAM),
+                                id),
+                        BufferData.create(data));
+                begun.streamState(); // lets the connection forget it
+            } catch (RuntimeException | Error e) {
+                // An observer has thrown, perhaps. The client must not wait for ever.
+                out.writeNow(
+                        BufferData.create(
+                                new Frames(id, 16).reset(Http2ErrorCode.INTERNAL).toByteArray()));
+                throw e;
+            } finally {
+                calls.remove(id);
+            }
+        }
+
+        void reset() {
+            isReset = true;
+            LiveStream begun = stream;
+            if (begun != null) {
+                begun.rstStream(new Http2RstStream(Http2ErrorCode.CANCEL));
+            }
+        }
+
+        void grant(int bytes) {
+            balance.addAndGet(bytes);
+            LiveStream begun = stream;
+            if (begun != null) {
+                begun.windowUpdate(new Http2WindowUpdate(bytes));
+            }
+        }
+
+        @Override
+        public int room() {
+            if (connection.getRemainingWindowSize() < FRAME_BYTES) {
+                // The ended call's own window must not be the limit.
+                connection.incrementStreamWindowSize(Integer.MAX_VALUE);
+            }
+            int shared = Math.min(connection.getRemainingWindowSize(), connection.maxFrameSize());
+            return Math.clamp(initialWindow + balance.get(), 0, shared);
+        }
+
+        @Override
+        public void use(int bytes) {
+            balance.addAndGet(-bytes);
+            connection.decrementWindowSize(bytes);
+        }
+    }
+}
