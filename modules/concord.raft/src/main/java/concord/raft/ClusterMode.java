@@ -25,7 +25,9 @@ import concord.raft.members.RaftCluster;
 import concord.raft.members.Removal;
 import concord.raft.members.RemovalDetector;
 import concord.raft.members.RemovalEvidence;
+import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
+import concord.raft.net.GrpcTransport;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -42,15 +44,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +83,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Addresses addresses = new Addresses();
     private final Removal removal;
     private final RemovalDetector removalDetector;
+    private volatile Roster roster = Roster.of("", null, addresses);
     private volatile @Nullable ClusterId id;
+    private volatile String idText = "";
     private volatile @Nullable RaftCluster cluster;
 
     ClusterMode(
@@ -113,7 +114,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         this.links =
                 new Links(
                         self.id(),
-                        () -> id == null ? "" : String.valueOf(id),
+                        this::idText,
                         tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
                         Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
         this.formation =
@@ -136,8 +137,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                         new PeerRequestHandler(
                                                 this, self.id(), name, formation, followers,
                                                 member)),
-                                followers,
-                                addresses,
+                                new GrpcTransport.Parts(
+                                        links, addresses, followers, new AppendReceiver()),
                                 surroundings.wire(),
                                 tls));
         this.leadershipTransfer = new LeadershipTransfer(self.id(), raft, followers, silence);
@@ -183,7 +184,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         if (known.isPresent()) {
             new PartialLog(directory, known.get(), self.id(), entryMaxBytes).discard();
             StoredMembership.members(directory.group(known.get())).ifPresent(this::noteApplied);
-            id = known.get();
+            identify(known.get());
         }
         try {
             raft.start();
@@ -230,7 +231,17 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         links,
                         this,
                         maintenance);
+        identify(joined);
+    }
+
+    private void identify(ClusterId joined) {
+        idText = joined.toString();
         id = joined;
+    }
+
+    /// The cluster's id as it is sent with each message; empty while this member has none.
+    String idText() {
+        return idText;
     }
 
     @Override
@@ -289,10 +300,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     /// Updates the member set, unless this member is still joining and not in the configuration.
     private void noteMembers() {
-        List<String> all =
-                raft.configuration().map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
-                        .map(peer -> peer.getId().toString())
-                        .toList();
+        List<String> all = roster().names();
         if (all.contains(self.id())) {
             member.common().members(all);
         }
@@ -304,26 +312,24 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     @Override
-    public List<ReadBarrier.Electorate> electorates() {
-        return raft.configuration()
-                .map(configuration ->
-                        Stream.of(configuration.getCurrentPeers(), configuration.getPreviousPeers())
-                                .filter(peers -> !peers.isEmpty())
-                                .map(this::electorate)
-                                .toList())
-                .orElseThrow(() -> new IllegalStateException("this member is starting"));
+    public CompletableFuture<Void> awaitedBarrier(Consistency level) {
+        return barrier.passAwaited(level);
     }
 
-    private ReadBarrier.Electorate electorate(Collection<RaftPeer> peers) {
-        List<Peer> others =
-                peers.stream()
-                        .filter(peer -> !peer.getId().toString().equals(self.id()))
-                        .flatMap(this::reached)
-                        .toList();
-        return new ReadBarrier.Electorate(
-                peers.size(),
-                others,
-                peers.stream().anyMatch(peer -> peer.getId().toString().equals(self.id())));
+    @Override
+    public List<ReadBarrier.Electorate> electorates() {
+        return roster().electorates();
+    }
+
+    /// Every read needs these lists, so they are kept until the members or their addresses change.
+    private Roster roster() {
+        RaftConfiguration configuration = raft.configuration().orElse(null);
+        Roster now = roster;
+        if (!now.isOf(configuration, addresses)) {
+            now = Roster.of(self.id(), configuration, addresses);
+            roster = now;
+        }
+        return now;
     }
 
     @Override
@@ -353,9 +359,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public Optional<Peer> heardLeader() {
-        Optional<String> leader = raft.leader().filter(it -> !it.equals(self.id()));
-        return leader.flatMap(
-                it -> others().stream().filter(peer -> peer.id().equals(it)).findFirst());
+        return raft.leader().map(roster().byName()::get);
     }
 
     AddressAnnouncer announcer() {
@@ -364,16 +368,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public List<Peer> others() {
-        return raft.configuration().map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
-                .filter(peer -> !peer.getId().toString().equals(self.id()))
-                .flatMap(this::reached)
-                .toList();
-    }
-
-    /// A member at its current address.
-    private Stream<Peer> reached(RaftPeer peer) {
-        String id = peer.getId().toString();
-        return addresses.of(id).map(address -> new Peer(id, address)).stream();
+        return roster().others();
     }
 
     @Override
@@ -439,8 +434,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
         return isMember;
     }
 
-    CompletionStage<Long> readIndex(Consistency level) {
-        return barrier.readIndex(level);
+    ReadBarrier readBarrier() {
+        return barrier;
     }
 
     @Override
@@ -454,8 +449,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
         router.close();
         maintenance.close();
         barrier.close();
-        links.close();
+        links.disconnect();
         raft.close();
+        links.close();
         discovery.close();
     }
 }

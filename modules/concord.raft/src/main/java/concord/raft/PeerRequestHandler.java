@@ -14,6 +14,7 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.Request;
+import concord.raft.read.ReadBarrier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.ratis.server.RaftConfiguration;
 
 /// Handles requests from other members. Callers outside the cluster can only ask for an
@@ -69,13 +71,21 @@ final class PeerRequestHandler implements PeerService.Handler {
             case FORM -> form(request);
             case TERM -> term(request);
             case CLOCK -> clock();
-            case READ_INDEX -> readIndex(request);
+            case READ_INDEX ->
+                    readIndex(request, it -> it.readIndex(Consistency.of(text(request.content()))));
+            case READ_INDEX_IN_TERM ->
+                    readIndex(
+                            request,
+                            it ->
+                                    it.readIndex(
+                                            request.from(),
+                                            ByteBuffer.wrap(request.content()).getLong()));
             case MANAGE -> manage(request.from(), Json.read(request.content()));
             case STATE_HASH ->
                     member.check()
                             .of(Long.parseLong(text(request.content())))
                             .thenApply(hash -> hash.getBytes(StandardCharsets.US_ASCII));
-            case PROPOSE -> throw new IllegalArgumentException("entries must be sent on a stream");
+            case PROPOSE, QUESTIONS -> throw new IllegalArgumentException(call + " is a stream");
         };
     }
 
@@ -102,7 +112,7 @@ final class PeerRequestHandler implements PeerService.Handler {
     }
 
     private boolean isOfThisCluster(Request request) {
-        return mode.id().filter(own -> own.toString().equals(request.cluster())).isPresent();
+        return !request.cluster().isEmpty() && request.cluster().equals(mode.idText());
     }
 
     /// Reports the current term. A member without a term cannot vouch that no newer one exists: it
@@ -129,13 +139,16 @@ final class PeerRequestHandler implements PeerService.Handler {
                         new IllegalStateException(node + " does not know the log time"));
     }
 
-    private CompletionStage<byte[]> readIndex(Request request) {
+    private CompletionStage<byte[]> readIndex(
+            Request request, Function<ReadBarrier, CompletableFuture<Long>> round) {
         if (mode.leads().isEmpty()) {
             return notLeader();
         }
-        followers.waits(request.from());
-        return mode.readIndex(Consistency.of(text(request.content())))
-                .thenApply(PeerRequestHandler::number);
+        return round.apply(mode.readBarrier())
+                .thenApply(index -> {
+                    followers.awaits(request.from(), index);
+                    return number(index);
+                });
     }
 
     private CompletionStage<byte[]> form(Request request) {
@@ -187,13 +200,24 @@ final class PeerRequestHandler implements PeerService.Handler {
         if (!isOfThisCluster(entry) || mode.leads().isEmpty()) {
             broken.accept(new IllegalStateException(node + " is not the leader"));
         } else {
-            followers.waits(entry.from());
             if (!entry.traces().isEmpty()) {
                 LogEntry head = LogEntry.read(ByteBuffer.wrap(entry.content()));
                 member.steps().forwarded(head.origin(), entry.traces());
             }
             mode.raft().submit(entry.content(), broken);
+            followers.awaits(entry.from(), mode.lastLogIndex());
         }
+    }
+
+    /// Formation holds its lock while it syncs, and a leader that removes itself holds Ratis' while
+    /// it closes.
+    @Override
+    public boolean isQuick(PeerCall call) {
+        return switch (call) {
+            case QUESTIONS -> mode.entered().isPresent();
+            case PROPOSE -> mode.raft().isSettled();
+            default -> false;
+        };
     }
 
     private static CompletionStage<byte[]> done(byte[] answer) {

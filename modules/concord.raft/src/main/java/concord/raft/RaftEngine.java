@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.spi.Engine;
+import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
 import concord.core.spi.Machine;
 import concord.core.spi.MemoryBounds;
@@ -233,6 +234,13 @@ final class RaftEngine implements Engine, LogListener {
         return why == null
                 ? steps.timed(mode.barrier(level), level)
                 : CompletableFuture.failedFuture(new ConcordException.Unavailable(why));
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitedBarrier(Consistency level) {
+        return stopped.get() == null
+                ? steps.timed(mode.awaitedBarrier(level), level)
+                : barrier(level);
     }
 
     @Override

@@ -49,6 +49,11 @@ interface RaftMode extends AutoCloseable {
 
     CompletableFuture<Void> barrier(Consistency level);
 
+    /// See [concord.core.spi.Engine#awaitedBarrier].
+    default CompletableFuture<Void> awaitedBarrier(Consistency level) {
+        return barrier(level);
+    }
+
     Cluster cluster();
 
     long term();

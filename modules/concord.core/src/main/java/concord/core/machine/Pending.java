@@ -111,6 +111,11 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
     }
 
     @Override
+    public boolean isAwaited() {
+        return timeout == null;
+    }
+
+    @Override
     public long limitNanos() {
         Duration limit = timeout;
         return limit == null ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(limit);

@@ -34,6 +34,12 @@ public interface Engine extends AutoCloseable {
     /// caller, which cancels it to stop waiting.
     CompletableFuture<Void> barrier(Consistency level);
 
+    /// Like [#barrier], for a caller that only blocks on the future. The engine may complete it on
+    /// a thread that must run no other code.
+    default CompletableFuture<Void> awaitedBarrier(Consistency level) {
+        return barrier(level);
+    }
+
     /// Returns the log time that a new entry would have. Keys and leases expire by this clock.
     long timeMillis();
 

@@ -58,4 +58,9 @@ public interface Proposal {
 
     /// Fails the proposal with an exception that states the outcome as far as it is known.
     void fail(ConcordException failure);
+
+    /// Returns whether its caller only blocks for it, so that any thread may complete it.
+    default boolean isAwaited() {
+        return false;
+    }
 }

@@ -56,7 +56,7 @@ public record Calls(
 
     /// Waits until the local state holds all that a read must see.
     public void awaitBarrier(Context context) {
-        CompletableFuture<Void> barrier = engine.barrier(context.consistency());
+        CompletableFuture<Void> barrier = engine.awaitedBarrier(context.consistency());
         if (!barrier.isDone() || barrier.isCompletedExceptionally()) {
             try {
                 await(barrier, context.timeout(), System.nanoTime(), null);

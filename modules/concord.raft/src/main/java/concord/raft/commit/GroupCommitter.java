@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// A caller encodes its proposal into the open batch. If nothing is in flight the batch is sent at
 /// once, so a single caller never waits. Otherwise the batch grows until it is full or as large as
 /// everything in flight; at most [#MAX_IN_FLIGHT] batches are in flight. Callers often write again
-/// right after a reply, so the next batch lingers for a fraction of a round until as many have
-/// returned. This keeps a group of callers from splitting into halves that each pay a round. A
-/// saturated member lingers longer ([Pacing]). Pending data is bounded: beyond the limit, callers
-/// block or are rejected.
+/// right after a reply, so the next batch may [Linger] until they have returned. This keeps a group
+/// of callers from splitting into parts that each pay a round. Pending data is bounded: beyond the
+/// limit, callers block or are rejected.
 ///
 /// A [Connection] carries batches to the current leader. A batch stays in flight until it is
 /// applied locally. If the connection fails, all in-flight batches are resent on the next one, in
@@ -39,11 +39,6 @@ public final class GroupCommitter {
 
     /// Sending a smaller batch early costs Raft more than it saves its callers in latency.
     private static final int WORTH_SENDING_BYTES = 16 << 10;
-
-    /// A batch lingers for returning callers for the previous round's duration divided by this.
-    private static final int ROUND_PER_GATHERING = 8;
-
-    private static final long GATHERING_MAX_NANOS = 1_000_000;
 
     /// A connection to the leader.
     @FunctionalInterface
@@ -69,6 +64,7 @@ public final class GroupCommitter {
     private final PendingBudget budget;
     private final Backlog backlog;
     private final InFlightBatches inFlight;
+    private final Linger linger = new Linger();
 
     /// The number of proposals the open batch lingers for.
     private int expected;
@@ -250,19 +246,48 @@ public final class GroupCommitter {
                 direct = null;
                 return;
             }
-            completer.execute(() -> {
-                batch.proposals().forEach(Proposal::complete);
-                leave(batch);
-            });
+            if (isAwaitedAlone(batch) && landAlone(batch)) {
+                completeSafely(batch.proposals().getFirst());
+                return;
+            }
+            completer.execute(() -> leave(batch, Proposal::complete));
+        }
+    }
+
+    /// Whether its only caller blocks, so that completing it runs none of the application's code.
+    private static boolean isAwaitedAlone(Batch batch) {
+        return batch.proposals().size() == 1 && batch.proposals().getFirst().isAwaited();
+    }
+
+    /// A result that cannot be built, for lack of heap perhaps, must not stop the applying thread.
+    private static void completeSafely(Proposal proposal) {
+        try {
+            proposal.complete();
+        } catch (RuntimeException | Error e) {
+            proposal.fail(
+                    new ConcordException.Internal(
+                            "the write took effect, but its result could not be built", e));
+        }
+    }
+
+    /// Removes the batch if there is no other, and so nothing to send next.
+    private boolean landAlone(Batch batch) {
+        lock.lock();
+        try {
+            boolean isAlone =
+                    inFlight.size() == 1 && backlog.openCount() == 0 && !backlog.hasSealed();
+            if (isAlone) {
+                land(batch);
+            }
+            return isAlone;
+        } finally {
+            lock.unlock();
         }
     }
 
     private void failed(Batch batch, ConcordException failure) {
         if (batch.settle()) {
-            completer.execute(() -> {
-                batch.proposals().forEach(proposal -> proposal.fail(failure));
-                leave(batch);
-            });
+            completer.execute(() -> leave(batch, proposal -> proposal.fail(failure)));
         }
     }
 
@@ -324,18 +349,25 @@ public final class GroupCommitter {
         budget.release(batch.proposals());
     }
 
-    private void leave(Batch batch) {
+    /// Answers the callers of a batch, and sends the next one.
+    private void leave(Batch batch, Consumer<Proposal> answer) {
+        int queued = queued(); // before the first caller can return
+        batch.proposals().forEach(answer);
         lock.lock();
         try {
             land(batch);
-            if (inFlight.isEmpty() && batch.proposals().size() > 1) {
-                long round = batch.waited(System.nanoTime());
-                int answered = batch.proposals().size();
-                int wanted = Pacing.wanted(answered + backlog.openCount());
-                gather(answered, Math.min(round / ROUND_PER_GATHERING, GATHERING_MAX_NANOS));
-                // The round of a standalone member is too cheap to be worth more.
-                if (lacks(wanted) && !(connection instanceof DirectConnection)) {
-                    pace(wanted);
+            int answered = batch.proposals().size();
+            long round = batch.waited(System.nanoTime());
+            if (connection instanceof DirectConnection) {
+                if (answered > 1) {
+                    gather(answered, Linger.standalone(round));
+                }
+            } else if (answered + queued > 1 && lacks(answered + queued)) {
+                long nanos = linger.begin(round);
+                if (nanos > 0) {
+                    gather(answered + queued, nanos);
+                    linger.ended(
+                            answered, inFlight.isEmpty() ? backlog.openCount() - queued : answered);
                 }
             }
         } finally {
@@ -344,7 +376,16 @@ public final class GroupCommitter {
         pump();
     }
 
-    /// Lingers briefly, so that callers that were just answered can join the same batch.
+    private int queued() {
+        lock.lock();
+        try {
+            return backlog.openCount();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Holds the open batch until it has this many proposals, or the time is up.
     private void gather(int callers, long nanos) {
         long left = nanos;
         expected = callers;
@@ -359,26 +400,9 @@ public final class GroupCommitter {
         }
     }
 
-    /// Lingers while the processors are busy. Releases the lock meanwhile.
-    private void pace(int wanted) {
-        expected = wanted;
-        lock.unlock();
-        try {
-            Pacing.SYSTEM.hold(wanted, () -> lacks(wanted));
-        } finally {
-            lock.lock();
-            expected = 0;
-        }
-    }
-
     /// Whether nothing is being sent, and the open batch has fewer proposals than this.
     private boolean lacks(int callers) {
-        lock.lock();
-        try {
-            return backlog.openCount() < callers && !backlog.hasSealed() && inFlight.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+        return backlog.openCount() < callers && !backlog.hasSealed() && inFlight.isEmpty();
     }
 
     /// Withdraws an unsent proposal.

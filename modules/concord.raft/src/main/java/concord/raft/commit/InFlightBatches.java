@@ -38,6 +38,10 @@ public final class InFlightBatches {
         return (wallClockMillis << 20) | ThreadLocalRandom.current().nextInt(1 << 20);
     }
 
+    int size() {
+        return batches.size();
+    }
+
     boolean isEmpty() {
         return batches.isEmpty();
     }

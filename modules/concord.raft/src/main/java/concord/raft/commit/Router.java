@@ -91,7 +91,7 @@ public final class Router implements AutoCloseable {
                         disconnect();
                         backoff.timedOut();
                         if (leader != null) {
-                            links.renew(leader);
+                            links.bulk(leader).renew();
                         }
                     }
                     connect();
@@ -200,20 +200,12 @@ public final class Router implements AutoCloseable {
 
         @Override
         public void submit(Batch batch) {
-            try {
-                stream.send(attempt(batch), batch.traces());
-            } catch (IllegalStateException e) {
-                broken(this, e); // the stream is already closed
-            }
+            stream.send(attempt(batch), batch.traces());
         }
 
         @Override
         public void close() {
-            try {
-                stream.close();
-            } catch (IllegalStateException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the stream was already closed", e);
-            }
+            stream.close();
         }
     }
 }

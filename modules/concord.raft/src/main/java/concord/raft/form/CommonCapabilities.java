@@ -11,9 +11,10 @@ import java.util.stream.Collectors;
 /// The capabilities shared by all members: the newest format that all of them read, and the
 /// smallest of their limits.
 ///
-/// Members exchange capabilities when they open, and then twice a second. A member's last report
-/// stays valid while it is down, until this process exits. A member that has not reported since
-/// this one started is assumed to read only the format of 0.1.0-SNAPSHOT and to have no limits.
+/// Members exchange capabilities when they open, and whenever they reconnect. A member's last
+/// report stays valid while it is down, until this process exits. A member that has not reported
+/// since this one started is assumed to read only the format of 0.1.0-SNAPSHOT and to have no
+/// limits.
 ///
 /// The format never decreases. Once all members read a format, entries use it, and members that
 /// start later learn it from the log. A new member must be able to read it.

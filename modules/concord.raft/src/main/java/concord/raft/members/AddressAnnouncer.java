@@ -215,7 +215,7 @@ public final class AddressAnnouncer {
                         (answer, failure) -> {
                             String problem = problem(peer, answer, failure);
                             if (problem.isEmpty()) {
-                                view.raft().connections().ifPresent(it -> it.told(peer));
+                                addresses.told(peer);
                                 updateConfiguration();
                             }
                             return Json.bytes(

@@ -28,6 +28,10 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long CLOCK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// For a member that answers on an unbroken stream, and so has nothing new to report.
+    private static final long CALM_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long INQUIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// The minimum time a new leader waits for a slow member to report the log time. Without a
@@ -54,6 +58,11 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         }
     }
 
+    /// A probe that was answered.
+    ///
+    /// @param session see [Links#session]
+    private record Answer(long session, long nanos) {}
+
     private final ClusterView view;
     private final Links links;
     private final LogClock clock;
@@ -63,6 +72,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private final AtomicBoolean checking = new AtomicBoolean();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
+    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
     private long lastProbe;
     private long askedClock;
@@ -127,6 +137,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         return time(leader, silence)
                 .thenAccept(clock::heard)
                 .exceptionally(e -> {
+                    answers.remove(leader.id());
                     LOG.log(
                             System.Logger.Level.DEBUG,
                             "cannot get the log time from the leader",
@@ -166,7 +177,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     }
 
     private CompletableFuture<Long> time(Peer peer, Duration timeout) {
-        return links.ask(peer.address(), PeerCall.CLOCK, new byte[0], timeout)
+        return links.askQuickly(peer.address(), PeerCall.CLOCK, new byte[0], timeout)
                 .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
     }
 
@@ -179,7 +190,8 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         }
         lastProbe = now;
         for (Peer peer : view.others()) {
-            if (asked.add(peer.id())) {
+            if (isDue(peer, now) && asked.add(peer.id())) {
+                answers.remove(peer.id());
                 var unused =
                         hello(peer, silence)
                                 .whenComplete((isMember, failure) -> {
@@ -196,6 +208,15 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         }
     }
 
+    private boolean isDue(Peer peer, long now) {
+        Answer last = answers.get(peer.id());
+        return last == null
+                || last.session == 0
+                || last.session != links.session(peer.address())
+                || now - last.nanos > CALM_PROBE_INTERVAL_NANOS
+                || isWithoutLeader();
+    }
+
     /// Asks members for their introductions, and waits until each has replied or failed.
     public void greet(List<Peer> peers) {
         List<CompletableFuture<Boolean>> replies =
@@ -208,7 +229,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     /// Completes with whether the expected member replied.
     private CompletableFuture<Boolean> hello(Peer peer, Duration timeout) {
         Instant sent = Instant.ofEpochMilli(System.currentTimeMillis());
-        return links.ask(peer.address(), PeerCall.HELLO, new byte[0], timeout)
+        return links.askQuickly(peer.address(), PeerCall.HELLO, new byte[0], timeout)
                 .thenApply(Introduction::read)
                 .thenApply(told -> {
                     boolean isMember = view.heard(peer, told);
@@ -238,9 +259,10 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     }
 
     private void heard(Peer peer) {
+        answers.put(peer.id(), new Answer(links.session(peer.address()), System.nanoTime()));
         @Nullable Silence ended = silent.remove(peer.id());
         if (ended != null && ended.isPartition() && !closed) {
-            view.raft().connections().ifPresent(it -> it.reconnect(peer.id()));
+            links.bulk(peer.address()).renew();
         }
     }
 

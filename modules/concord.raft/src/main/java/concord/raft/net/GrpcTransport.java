@@ -1,10 +1,10 @@
 package concord.raft.net;
 
 import concord.raft.peer.Addresses;
+import concord.raft.peer.Links;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.ServerFactory;
@@ -13,12 +13,19 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.ExitUtils;
 
-/// Ratis' gRPC transport, extended to register appenders with [Followers] and to resolve members
-/// through [Addresses].
+/// Ratis' gRPC server, with Concord's [Appender] and connections.
 public final class GrpcTransport implements RpcType {
 
-    private static final String FOLLOWERS = "concord.followers";
-    private static final String ADDRESSES = "concord.addresses";
+    private static final String PARTS = "concord.parts";
+
+    /// The parts of a member that its transport works with.
+    ///
+    /// @param links the connections to the other members
+    /// @param addresses their addresses
+    /// @param followers tracks them while this member leads
+    /// @param receiver takes in appends while it follows
+    public record Parts(
+            Links links, Addresses addresses, Followers followers, AppendReceiver receiver) {}
 
     // Ratis exits the process when it cannot listen, and also when any application thread dies. A
     // library must do neither.
@@ -32,10 +39,9 @@ public final class GrpcTransport implements RpcType {
     /// Instantiated by Ratis, by class name.
     public GrpcTransport() {}
 
-    /// Passes the followers and addresses to the transport created with these parameters.
-    public static void use(Parameters parameters, Followers followers, Addresses addresses) {
-        parameters.put(FOLLOWERS, followers, Followers.class);
-        parameters.put(ADDRESSES, addresses, Addresses.class);
+    /// Passes the parts to the transport created with these parameters.
+    public static void use(Parameters parameters, Parts parts) {
+        parameters.put(PARTS, parts, Parts.class);
     }
 
     @Override
@@ -49,26 +55,25 @@ public final class GrpcTransport implements RpcType {
     }
 
     private static final class Factory extends GrpcFactory {
-        private final Followers followers;
-        private final Addresses addresses;
+
+        private final Parts parts;
 
         Factory(Parameters parameters) {
             super(parameters);
-            this.followers = parameters.getNonNull(FOLLOWERS, Followers.class);
-            this.addresses = parameters.getNonNull(ADDRESSES, Addresses.class);
+            this.parts = parameters.getNonNull(PARTS, Parts.class);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return new ResolvingServices(
-                    (GrpcServicesImpl) super.newRaftServerRpc(server), addresses);
+            parts.receiver.serve(server);
+            return new MemberRpc(super.newRaftServerRpc(server), parts.links, parts.addresses);
         }
 
         @Override
         public LogAppender newLogAppender(
                 RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            EagerAppender appender = new EagerAppender(server, state, follower, followers);
-            followers.add(appender);
+            Appender appender = new Appender(server, state, follower, parts.links, parts.addresses);
+            parts.followers.add(appender);
             return appender;
         }
     }

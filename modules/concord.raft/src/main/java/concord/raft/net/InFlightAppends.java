@@ -2,13 +2,20 @@ package concord.raft.net;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
-/// The entries sent to a follower and not yet acknowledged.
+/// The requests with entries that a follower has not acknowledged yet.
 ///
-/// Confined to the sender thread, except for [#transferNanos].
+/// Not thread-safe.
 final class InFlightAppends {
+
+    /// Sending pauses at this many bytes in flight: a backlog on a slow link delays heartbeats, and
+    /// the follower would stand for election.
+    static final long WINDOW_BYTES = 1 << 20;
+
+    /// Entries that arrive beyond this many requests share the next one, and its fsync.
+    static final int WINDOW_REQUESTS = 2;
 
     /// The slowest supported link, in bytes per second: 2 Mbit/s.
     private static final long SLOWEST_LINK = 256 << 10;
@@ -16,68 +23,52 @@ final class InFlightAppends {
     /// The time allowed for a follower's reply, on top of the transfer time.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /// Sending pauses at this many bytes in flight: a backlog on a slow link delays heartbeats, and
-    /// the follower would stand for election.
-    private static final long WINDOW_BYTES = 1 << 20;
-
-    private record Sent(long last, long bytes) {}
+    private record Sent(long first, long last, long bytes) {}
 
     private final Deque<Sent> sent = new ArrayDeque<>();
-    private final AtomicLong bytes = new AtomicLong();
+    private long bytes;
     private long newest;
-    private boolean isRepeated;
 
-    /// Records sent entries.
-    ///
-    /// @param last the index of the last of them
-    void add(long last, long length, long nanoTime) {
-        sent.add(new Sent(last, length));
-        bytes.addAndGet(length);
+    /// Records a request with the entries from `first` to `last`.
+    void add(long first, long last, long length, long nanoTime) {
+        sent.add(new Sent(first, last, length));
+        bytes += length;
         newest = nanoTime;
     }
 
-    /// Drops entries that were acknowledged or are to be resent.
-    ///
-    /// @param match the last index that the follower has acknowledged
-    /// @param next the next index to send
-    void update(long match, long next) {
-        while (!sent.isEmpty() && sent.getFirst().last() <= match) {
-            bytes.addAndGet(-sent.removeFirst().bytes());
-            isRepeated = false;
-        }
-        while (!sent.isEmpty() && sent.getLast().last() >= next) {
-            bytes.addAndGet(-sent.removeLast().bytes());
-            isRepeated = true;
+    /// Drops the requests up to an index that the follower has acknowledged.
+    void acknowledge(long index) {
+        while (!sent.isEmpty() && sent.getFirst().last() <= index) {
+            bytes -= sent.removeFirst().bytes();
         }
     }
 
-    /// Drops all entries, because the connection has lost them.
-    void clear() {
+    /// Drops all requests, because they are lost or were refused.
+    ///
+    /// @return the first index that they held
+    OptionalLong clear() {
+        OptionalLong first =
+                sent.isEmpty() ? OptionalLong.empty() : OptionalLong.of(sent.getFirst().first());
         sent.clear();
-        bytes.set(0);
-        isRepeated = false;
+        bytes = 0;
+        return first;
     }
 
     boolean isEmpty() {
         return sent.isEmpty();
     }
 
-    boolean isEnough() {
-        return bytes.get() >= WINDOW_BYTES;
+    boolean isFull() {
+        return bytes >= WINDOW_BYTES || sent.size() >= WINDOW_REQUESTS;
     }
 
     /// The time that the slowest link needs for the entries.
     long transferNanos() {
-        return TimeUnit.SECONDS.toNanos(bytes.get()) / SLOWEST_LINK;
+        return TimeUnit.SECONDS.toNanos(bytes) / SLOWEST_LINK;
     }
 
     /// Whether even the slowest link would have delivered the entries by now, so they must be lost.
     boolean isOverdue(long nanoTime) {
         return !sent.isEmpty() && nanoTime - newest > ANSWER_NANOS + transferNanos();
-    }
-
-    /// Whether resent entries are overdue too, which means that the connection delivers nothing.
-    boolean isStuck(long nanoTime) {
-        return isRepeated && isOverdue(nanoTime);
     }
 }

@@ -1,6 +1,7 @@
 package concord.raft.net;
 
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -20,6 +21,24 @@ public final class SerializingInterceptor implements ServerInterceptor {
 
     /// One instance serves all connections of a member.
     public SerializingInterceptor() {}
+
+    /// Runs a task that passes on requests, if that needs no wait and the condition then holds.
+    ///
+    /// @return whether it has run
+    public boolean runIfFree(BooleanSupplier condition, Runnable task) {
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            boolean holds = condition.getAsBoolean();
+            if (holds) {
+                task.run();
+            }
+            return holds;
+        } finally {
+            lock.unlock();
+        }
+    }
 
     @Override
     public <I, O> ServerCall.Listener<I> interceptCall(

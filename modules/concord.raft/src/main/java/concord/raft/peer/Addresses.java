@@ -3,6 +3,7 @@ package concord.raft.peer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The current addresses of the other members: from the cluster configuration, or from a later
@@ -15,31 +16,39 @@ public final class Addresses {
     private record Place(Endpoint configured, Endpoint now) {}
 
     private final Map<String, Place> places = new ConcurrentHashMap<>();
+    private final AtomicLong version = new AtomicLong();
 
     /// Starts without addresses.
     public Addresses() {}
 
     /// Records a member's configured address. Repeated calls have no effect.
-    ///
-    /// @return whether the member's current address changed
-    public synchronized boolean configured(Peer peer) {
+    public synchronized void configured(Peer peer) {
         Endpoint address = peer.address();
         @Nullable Place before = places.get(peer.id());
-        if (before != null && before.configured.equals(address)) {
-            return false;
+        if (before == null || !before.configured.equals(address)) {
+            places.put(peer.id(), new Place(address, address));
+            version.incrementAndGet();
         }
-        places.put(peer.id(), new Place(address, address));
-        return before != null && !before.now.equals(address);
     }
 
     /// Records an address that a member announced and that was verified.
-    ///
-    /// @return whether the member's current address changed
-    public synchronized boolean told(Peer peer) {
+    public synchronized void told(Peer peer) {
         @Nullable Place before = places.get(peer.id());
         Endpoint configured = before == null ? peer.address() : before.configured;
         places.put(peer.id(), new Place(configured, peer.address()));
-        return before != null && !before.now.equals(peer.address());
+        version.incrementAndGet();
+    }
+
+    /// A number that rises after each change.
+    public long version() {
+        return version.get();
+    }
+
+    /// A member's current address.
+    ///
+    /// @throws IllegalStateException if it is unknown
+    public Endpoint require(String id) {
+        return of(id).orElseThrow(() -> new IllegalStateException(id + " has no known address"));
     }
 
     /// A member's current address, if known.

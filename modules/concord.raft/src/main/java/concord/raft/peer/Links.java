@@ -8,27 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/// This member's connections to the others.
-///
-/// An unresponsive connection is replaced after a second: after a partition TCP retransmits at
-/// growing intervals, and the cluster must recover as soon as the network does.
+/// This member's connections to the others: two to each, so that heartbeats, votes and reads do not
+/// queue behind a large entry or a snapshot.
 public final class Links implements AutoCloseable {
 
-    private static final long REPLACE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private record Link(Connection control, Connection bulk, Questions questions) {
 
-    private record Link(ManagedChannel channel, long madeNanos) {}
+        void close() {
+            control.close();
+            bulk.close();
+        }
+    }
 
     /// A stream of entries to the leader.
     public interface EntryStream {
@@ -46,6 +44,7 @@ public final class Links implements AutoCloseable {
     private final Supplier<String> cluster;
     private final @Nullable SslContext tls;
     private final int messageMaxBytes;
+    private final NetworkLoop loop = new NetworkLoop();
     private final Map<Endpoint, Link> links = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -60,101 +59,106 @@ public final class Links implements AutoCloseable {
         this.messageMaxBytes = messageMaxBytes;
     }
 
-    /// Sends a request to another member.
+    /// The thread of these connections.
+    public NetworkLoop loop() {
+        return loop;
+    }
+
+    /// The connection for short messages.
+    public Connection control(Endpoint to) {
+        return link(to).control;
+    }
+
+    /// The connection for entries and snapshots.
+    public Connection bulk(Endpoint to) {
+        return link(to).bulk;
+    }
+
+    /// Sends a request to another member, in a call of its own.
     ///
     /// @return its reply, or a failure with the remote or transport error
     public CompletableFuture<byte[]> ask(
             Endpoint to, PeerCall call, byte[] content, Duration limit) {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        if (closed) {
-            answer.completeExceptionally(new IllegalStateException("this member is closed"));
-            return answer;
-        }
-        Link link = link(to);
-        ClientCalls.asyncUnaryCall(
-                link.channel.newCall(
-                        call.method(),
-                        call.options().withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)),
-                new Request(node, cluster.get(), content).encoded(),
-                new StreamObserver<>() {
-                    @Override
-                    public void onNext(byte[] value) {
-                        answer.complete(value);
-                    }
+        return closed ? refused() : control(to).call(call.method(), request(content), limit);
+    }
 
-                    @Override
-                    public void onError(Throwable failure) {
-                        failed(to, link, failure);
-                        answer.completeExceptionally(failure(to, failure));
-                    }
+    /// Like [#ask], but on the stream of [Questions], which costs far less. The reply is handled on
+    /// the [NetworkLoop].
+    public CompletableFuture<byte[]> askQuickly(
+            Endpoint to, PeerCall call, byte[] content, Duration limit) {
+        return closed ? refused() : link(to).questions.ask(call, content, limit);
+    }
 
-                    @Override
-                    public void onCompleted() {
-                        answer.completeExceptionally(
-                                new IllegalStateException(to + " did not answer"));
-                    }
-                });
-        return answer;
+    private static CompletableFuture<byte[]> refused() {
+        return CompletableFuture.failedFuture(new IllegalStateException("this member is closed"));
+    }
+
+    /// Identifies the stream on which a member answers [#askQuickly]. While it stays the same, so
+    /// does that member's process.
+    ///
+    /// @return 0 if there is none, as with a member of 0.1.0
+    public long session(Endpoint with) {
+        return link(with).questions.session();
     }
 
     /// Asks a member for its term. A different member at that address rejects the request.
     public CompletableFuture<Long> term(Peer of, Duration limit) {
-        return ask(of.address(), PeerCall.TERM, of.id().getBytes(StandardCharsets.UTF_8), limit)
+        byte[] name = of.id().getBytes(StandardCharsets.UTF_8);
+        return askQuickly(of.address(), PeerCall.TERM, name, limit)
                 .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
-    }
-
-    private static Exception failure(Endpoint to, Throwable failure) {
-        Status status = Status.fromThrowable(failure);
-        String said = status.getDescription();
-        return new IllegalStateException(
-                to + ": " + (said == null ? status.getCode().toString() : said));
     }
 
     /// Opens a stream of entries to the leader.
     ///
-    /// @param broken called once when it ends
+    /// @param broken called once if it fails
     public EntryStream propose(Endpoint to, Consumer<Throwable> broken) {
-        Link link = link(to);
-        StreamObserver<byte[]> entries =
-                ClientCalls.asyncBidiStreamingCall(
-                        link.channel.newCall(PeerCall.PROPOSE.method(), CallOptions.DEFAULT),
-                        new StreamObserver<>() {
-                            private @Nullable RefusedEntry refused;
-
-                            @Override
-                            public void onNext(byte[] value) {
-                                refused = RefusedEntry.read(node, value);
-                            }
-
-                            @Override
-                            public void onError(Throwable failure) {
-                                failed(to, link, failure);
-                                broken.accept(refused == null ? failure(to, failure) : refused);
-                            }
-
-                            @Override
-                            public void onCompleted() {
-                                broken.accept(new IllegalStateException(to + " ended the stream"));
-                            }
+        Connection connection = bulk(to);
+        AtomicReference<@Nullable RefusedEntry> refused = new AtomicReference<>();
+        Connection.Stream<byte[]> entries =
+                connection.open(
+                        PeerCall.PROPOSE.method(),
+                        reply -> refused.set(RefusedEntry.read(node, reply)),
+                        status -> {
+                            RefusedEntry entry = refused.get();
+                            broken.accept(entry == null ? connection.failure(status) : entry);
                         });
         return new EntryStream() {
             @Override
-            public synchronized void send(byte[] entry, List<TraceContext> traces) {
-                entries.onNext(new Request(node, cluster.get(), traces, entry).encoded());
+            public void send(byte[] entry, List<TraceContext> traces) {
+                entries.send(new Request(node, cluster.get(), traces, entry).encoded());
             }
 
             @Override
-            public synchronized void close() {
-                entries.onError(Status.CANCELLED.asRuntimeException());
+            public void close() {
+                entries.close();
             }
         };
     }
 
-    private Link link(Endpoint to) {
-        return links.computeIfAbsent(to, this::make);
+    private byte[] request(byte[] content) {
+        return new Request(node, cluster.get(), content).encoded();
     }
 
-    private Link make(Endpoint to) {
+    private Link link(Endpoint to) {
+        Link link = links.get(to);
+        if (link == null) {
+            link = links.computeIfAbsent(to, this::newLink);
+            if (closed) {
+                link.close();
+            }
+        }
+        return link;
+    }
+
+    private Link newLink(Endpoint to) {
+        Connection control = new Connection(to, () -> channel(to), loop);
+        return new Link(
+                control,
+                new Connection(to, () -> channel(to), loop),
+                new Questions(control, loop, this::request));
+    }
+
+    private ManagedChannel channel(Endpoint to) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forTarget(to.toString())
                         .proxyDetector(ignored -> null)
@@ -162,42 +166,25 @@ public final class Links implements AutoCloseable {
                         // A fixed window spares the ping that gRPC sends to size it after replies.
                         .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                         .maxInboundMessageSize(messageMaxBytes);
+        loop.connect(builder);
         if (tls == null) {
             builder.usePlaintext();
         } else {
             builder.sslContext(tls);
         }
-        return new Link(builder.build(), System.nanoTime());
+        return builder.build();
     }
 
-    private void failed(Endpoint to, Link link, Throwable failure) {
-        Status.Code code = Status.fromThrowable(failure).getCode();
-        if (code == Status.Code.DEADLINE_EXCEEDED
-                && System.nanoTime() - link.madeNanos > REPLACE_AFTER_NANOS) {
-            renew(to, link);
-        } else if (code == Status.Code.UNAVAILABLE) {
-            link.channel.resetConnectBackoff();
-        }
-    }
-
-    /// Replaces the connection to a member, which seems to be stuck.
-    public void renew(Endpoint to) {
-        Link link = links.get(to);
-        if (link != null) {
-            renew(to, link);
-        }
-    }
-
-    private void renew(Endpoint to, Link link) {
-        if (links.remove(to, link)) {
-            link.channel.shutdownNow();
-        }
+    /// Fails all current and later calls. The loop goes on, since a server may still use it.
+    public void disconnect() {
+        closed = true;
+        links.values().forEach(Link::close);
     }
 
     @Override
     public void close() {
-        closed = true;
-        links.values().forEach(link -> link.channel.shutdownNow());
-        links.clear();
+        disconnect();
+        loop.close();
+        links.values().forEach(link -> link.questions.abandon());
     }
 }

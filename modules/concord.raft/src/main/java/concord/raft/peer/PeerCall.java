@@ -3,11 +3,14 @@ package concord.raft.peer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.Drainable;
+import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
-/// Concord's own RPCs between members, served by the same gRPC server as Ratis' RPCs.
+/// Concord's own RPCs between members, served by the same gRPC server as Ratis' RPCs. [Questions]
+/// sends their ordinals, so a new one goes last.
 public enum PeerCall {
     /// Returns the member's identity and cluster. Served to any caller.
     HELLO,
@@ -24,7 +27,11 @@ public enum PeerCall {
     /// Returns the hash of the member's state at an index.
     STATE_HASH,
     /// Streams log entries to the leader.
-    PROPOSE;
+    PROPOSE,
+    /// Streams [Questions] and their answers.
+    QUESTIONS,
+    /// Like [#READ_INDEX] for a strong read, with the sender's term as its confirmation.
+    READ_INDEX_IN_TERM;
 
     static final String SERVICE = "concord.Peers";
 
@@ -33,7 +40,7 @@ public enum PeerCall {
 
     PeerCall() {
         MethodDescriptor.MethodType type =
-                name().equals("PROPOSE")
+                name().equals("PROPOSE") || name().equals("QUESTIONS")
                         ? MethodDescriptor.MethodType.BIDI_STREAMING
                         : MethodDescriptor.MethodType.UNARY;
         this.method =
@@ -45,31 +52,46 @@ public enum PeerCall {
                         .build();
     }
 
-    MethodDescriptor<byte[], byte[]> method() {
-        return method;
+    @SuppressWarnings("EnumOrdinal") // see above
+    byte number() {
+        return (byte) ordinal();
     }
 
-    /// A read waits for the replies to [#TERM] and [#READ_INDEX], so the connection's thread
-    /// handles them itself. Their continuations must not block.
-    CallOptions options() {
-        return this == TERM || this == READ_INDEX
-                ? CallOptions.DEFAULT.withExecutor(Runnable::run)
-                : CallOptions.DEFAULT;
+    MethodDescriptor<byte[], byte[]> method() {
+        return method;
     }
 
     private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
         @Override
         public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
+            return new Message(value);
         }
 
         @Override
         public byte[] parse(InputStream stream) {
             try {
-                return stream.readAllBytes();
+                return stream instanceof KnownLength
+                        ? stream.readNBytes(stream.available())
+                        : stream.readAllBytes();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+    }
+
+    /// Spares gRPC a buffer of 8 KiB for each message.
+    private static final class Message extends ByteArrayInputStream implements Drainable {
+
+        Message(byte[] bytes) {
+            super(bytes);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            int length = count - pos;
+            target.write(buf, pos, length);
+            pos = count;
+            return length;
         }
     }
 }

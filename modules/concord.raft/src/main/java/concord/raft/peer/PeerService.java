@@ -2,7 +2,9 @@ package concord.raft.peer;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
@@ -22,6 +24,11 @@ public final class PeerService {
         ///
         /// @param broken called if the entry failed or its outcome is unknown
         void propose(Request entry, Consumer<Throwable> broken);
+
+        /// Whether the next message of this call can be handled without waiting for anything.
+        default boolean isQuick(PeerCall call) {
+            return false;
+        }
     }
 
     private final Handler handler;
@@ -37,12 +44,27 @@ public final class PeerService {
         for (PeerCall call : PeerCall.values()) {
             service.addMethod(
                     call.method(),
-                    call == PeerCall.PROPOSE
-                            ? ServerCalls.asyncBidiStreamingCall(Entries::new)
-                            : ServerCalls.asyncUnaryCall(
-                                    (request, observer) -> answer(call, request, observer)));
+                    switch (call) {
+                        case PROPOSE -> ServerCalls.asyncBidiStreamingCall(Entries::new);
+                        case QUESTIONS ->
+                                ServerCalls.asyncBidiStreamingCall(
+                                        back -> new Answers(handler, back));
+                        default ->
+                                ServerCalls.asyncUnaryCall(
+                                        (request, observer) -> answer(call, request, observer));
+                    });
         }
         return service.build();
+    }
+
+    /// Tells for each message of a method whether the [NetworkLoop] may handle it.
+    public BooleanSupplier isQuick(MethodDescriptor<?, ?> method) {
+        for (PeerCall call : PeerCall.values()) {
+            if (call.method().getFullMethodName().equals(method.getFullMethodName())) {
+                return () -> handler.isQuick(call);
+            }
+        }
+        return () -> false;
     }
 
     private void answer(PeerCall call, byte[] request, StreamObserver<byte[]> observer) {
@@ -62,11 +84,15 @@ public final class PeerService {
     }
 
     private static Throwable refusal(Throwable failure) {
+        return Status.UNAVAILABLE.withDescription(reason(failure)).asRuntimeException();
+    }
+
+    static String reason(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
+        return String.valueOf(cause.getMessage());
     }
 
     /// One member's entry stream. The first failure closes it, and the sender resends all

@@ -2,6 +2,7 @@ package concord.raft.read;
 
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -9,24 +10,23 @@ import concord.raft.peer.PeerCall;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /// Delays reads until the local state satisfies their consistency level, on any member.
 ///
 /// A strong read needs a read index that no newer leader can have passed before the read began
-/// (Ongaro's dissertation, §6.4). The leader records its commit index and then asks every voter for
-/// its term. If a majority, including the leader, is in no newer term, then no newer leader existed
-/// when the round began: such a leader needs the votes of a majority, which shares a member with
-/// the one that replied, so that member voted after it replied. During a membership change,
+/// (Ongaro's dissertation, §6.4). The leader records its commit index and then asks voters for
+/// their term. If a majority, including the leader, is in no newer term, then no newer leader
+/// existed when the round began: such a leader needs the votes of a majority, which shares a member
+/// with the one that replied, so that member voted after it replied. During a membership change,
 /// majorities of both the old and the new configuration are needed.
+///
+/// The argument needs only that each term is read after the read began. So a follower sends its own
+/// term along. If it and the leader are a majority, the leader answers without a round (ADR 25).
 ///
 /// A leader that has not applied an entry of its own term does not know the commit index yet, and
 /// serves no read index. Followers ask the leader. Concurrent reads share rounds.
@@ -38,6 +38,9 @@ public final class ReadBarrier implements AutoCloseable {
 
     /// The Raft state that the barrier needs.
     public interface Raft extends Leadership {
+
+        /// This member's current term.
+        long term();
 
         /// The last log index known to be committed.
         long committedIndex();
@@ -54,11 +57,23 @@ public final class ReadBarrier implements AutoCloseable {
     /// @param voters their number
     /// @param others the other voters that have a known address; the rest count as silent
     /// @param hasSelf whether this member is a voter
-    public record Electorate(int voters, Collection<Peer> others, boolean hasSelf) {
+    public record Electorate(int voters, List<Peer> others, boolean hasSelf) {
 
         /// The number of other voters needed for a majority.
         int needed() {
             return voters / 2 + 1 - (hasSelf ? 1 : 0);
+        }
+
+        /// Whether that member is a voter, and a majority together with this one.
+        boolean isMajorityWith(String other) {
+            if (hasSelf && needed() == 1) {
+                for (Peer voter : others) {
+                    if (voter.id().equals(other)) {
+                        return true;
+                    }
+                }
+            }
+            return false;
         }
     }
 
@@ -68,22 +83,9 @@ public final class ReadBarrier implements AutoCloseable {
     private final Executor completer;
     private final Duration limit;
 
-    /// Not the completer, where a slow caller would stall the rounds of followers too. After the
-    /// close a round begins at once, so that its callers get their failure.
-    private final ExecutorService pacer =
-            new ThreadPoolExecutor(
-                    1,
-                    1,
-                    0,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    Thread.ofPlatform().daemon().name("concord-pace").factory(),
-                    (round, ignored) -> round.run());
-
-    private final RequestCoalescer<Long> leaderRounds =
-            new RequestCoalescer<>(() -> ask(Consistency.LEADER), pacer);
-    private final RequestCoalescer<Long> strongRounds =
-            new RequestCoalescer<>(() -> ask(Consistency.STRONG), pacer);
+    private final TermCheck terms;
+    private final RequestCoalescer<Long> leaderRounds;
+    private final RequestCoalescer<Long> strongRounds;
 
     /// @param completer runs the callers' continuations
     /// @param limit the timeout of one request
@@ -94,11 +96,25 @@ public final class ReadBarrier implements AutoCloseable {
         this.applied = applied;
         this.completer = completer;
         this.limit = limit;
+        this.terms = new TermCheck(links, limit);
+        RequestCoalescer.Timer timer = links.loop()::schedule;
+        this.leaderRounds = new RequestCoalescer<>(() -> ask(Consistency.LEADER), timer);
+        this.strongRounds = new RequestCoalescer<>(() -> ask(Consistency.STRONG), timer);
     }
 
     /// Completes when the local state is fresh enough for a read at this level. A caller that stops
     /// waiting cancels the future.
     public CompletableFuture<Void> pass(Consistency level) {
+        return pass(level, completer);
+    }
+
+    /// Like [#pass], for a caller that only blocks on the future. It may complete on the network's
+    /// thread, which saves waking another.
+    public CompletableFuture<Void> passAwaited(Consistency level) {
+        return pass(level, Runnable::run);
+    }
+
+    private CompletableFuture<Void> pass(Consistency level, Executor continuations) {
         if (level == Consistency.EVENTUAL) {
             return PASSED;
         }
@@ -116,13 +132,29 @@ public final class ReadBarrier implements AutoCloseable {
                                         passed.completeExceptionally(failure);
                                     }
                                 },
-                                completer);
+                                continuations);
         return passed;
     }
 
     /// The log index that a read at this level must see, determined by the leader.
     public CompletableFuture<Long> readIndex(Consistency level) {
         return (level == Consistency.STRONG ? strongRounds : leaderRounds).join();
+    }
+
+    /// The index for a strong read on another member.
+    ///
+    /// @param itsTerm that member's term, taken after the read began
+    public CompletableFuture<Long> readIndex(String asker, long itsTerm) {
+        OptionalLong term = raft.leads();
+        if (term.isPresent() && term.getAsLong() == itsTerm) {
+            long index = raft.committedIndex();
+            List<Electorate> all = raft.electorates();
+            // Still the leader, so these are the voters of its own log.
+            if (all.size() == 1 && all.getFirst().isMajorityWith(asker) && raft.term() == itsTerm) {
+                return CompletableFuture.completedFuture(index);
+            }
+        }
+        return readIndex(Consistency.STRONG);
     }
 
     private CompletableFuture<Long> ask(Consistency level) {
@@ -158,95 +190,34 @@ public final class ReadBarrier implements AutoCloseable {
             assert raft.termAt(index).orElse(Long.MAX_VALUE) >= term.getAsLong()
                     : "a leader serves reads only from its own term on (dissertation, §6.4)";
             return level == Consistency.STRONG
-                    ? confirmed(term.getAsLong()).thenApply(ignored -> index)
+                    ? terms.confirm(raft.electorates(), term.getAsLong())
+                            .thenApply(ignored -> index)
                     : CompletableFuture.completedFuture(index);
         }
         return raft.otherLeader()
-                .map(leader ->
-                        links.ask(
-                                        leader.address(),
-                                        PeerCall.READ_INDEX,
-                                        level.toString().getBytes(StandardCharsets.US_ASCII),
-                                        limit)
-                                .thenApply(answer -> ByteBuffer.wrap(answer).getLong()))
+                .map(leader -> askLeader(leader.address(), level))
                 .orElseGet(() ->
                         CompletableFuture.failedFuture(
                                 new IllegalStateException(
                                         raft.noLeaderReason().orElse(Leadership.NO_LEADER))));
     }
 
-    /// Completes when a majority of every configuration confirms that it is in no newer term.
-    private CompletableFuture<Void> confirmed(long term) {
-        CompletableFuture<?>[] majorities =
-                raft.electorates().stream()
-                        .map(electorate -> majority(electorate, term))
-                        .toArray(CompletableFuture[]::new);
-        return CompletableFuture.allOf(majorities);
+    private CompletableFuture<Long> askLeader(Endpoint leader, Consistency level) {
+        boolean sendsTerm = level == Consistency.STRONG && links.session(leader) != 0;
+        PeerCall call = sendsTerm ? PeerCall.READ_INDEX_IN_TERM : PeerCall.READ_INDEX;
+        byte[] content =
+                sendsTerm
+                        ? ByteBuffer.allocate(Long.BYTES).putLong(raft.term()).array()
+                        : level.toString().getBytes(StandardCharsets.US_ASCII);
+        return links.askQuickly(leader, call, content, limit)
+                .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
     }
 
-    private CompletableFuture<Void> majority(Electorate electorate, long term) {
-        assert electorate.others().stream().map(Peer::id).distinct().count()
-                                == electorate.others().size()
-                        && electorate.others().size() + (electorate.hasSelf() ? 1 : 0)
-                                <= electorate.voters()
-                : "only voters confirm a term, each once (dissertation, §6.4)";
-        if (electorate.needed() <= 0) {
-            return PASSED;
-        }
-        if (electorate.others().size() < electorate.needed()) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("the addresses of a majority are unknown"));
-        }
-        Count count = new Count(electorate.needed(), electorate.others().size());
-        for (Peer peer : electorate.others()) {
-            var unused =
-                    links.term(peer, limit)
-                            .whenComplete((its, failure) -> {
-                                if (failure != null) {
-                                    count.no(failure);
-                                } else if (its > term) {
-                                    count.newer();
-                                } else {
-                                    count.yes();
-                                }
-                            });
-        }
-        return count.done;
-    }
-
+    /// Fails the reads that wait for a round.
     @Override
     public void close() {
-        pacer.shutdown();
-    }
-
-    private static final class Count {
-        private final CompletableFuture<Void> done = new CompletableFuture<>();
-        private int needed;
-        private int open;
-
-        Count(int needed, int open) {
-            this.needed = needed;
-            this.open = open;
-        }
-
-        synchronized void yes() {
-            open--;
-            if (--needed == 0) {
-                done.complete(null);
-            }
-        }
-
-        synchronized void no(Throwable failure) {
-            if (--open < needed) {
-                done.completeExceptionally(
-                        new IllegalStateException(
-                                "a majority does not answer: " + failure.getMessage()));
-            }
-        }
-
-        synchronized void newer() {
-            done.completeExceptionally(
-                    new IllegalStateException("another member is in a newer term"));
-        }
+        var why = new ConcordException.Unavailable("this member is closed; nothing was read");
+        leaderRounds.close(why);
+        strongRounds.close(why);
     }
 }

@@ -6,7 +6,6 @@ import concord.core.spi.Engine.EngineStatus;
 import concord.raft.apply.EntryMessage;
 import concord.raft.apply.LogMachine;
 import concord.raft.form.ClusterId;
-import concord.raft.net.ResolvingServices;
 import concord.raft.peer.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -185,6 +184,14 @@ public final class RaftMember {
         return configuration()
                 .filter(it -> has(it.getPreviousPeers()) && !has(it.getCurrentPeers()))
                 .isPresent();
+    }
+
+    /// Whether this member is in the newest configuration, and no change is in progress.
+    public boolean isSettled() {
+        RaftConfiguration now = configuration().orElse(null);
+        return now != null
+                && now.getPeer(peerId) != null
+                && now.getLogEntryIndex() <= committedIndex();
     }
 
     private boolean has(Collection<RaftPeer> peers) {
@@ -372,13 +379,6 @@ public final class RaftMember {
             case LISTENER -> Role.LEARNER;
             case UNRECOGNIZED -> Role.STOPPED;
         };
-    }
-
-    /// Ratis' connections to the other members; empty for a standalone member.
-    public Optional<ResolvingServices> connections() {
-        return server.getServerRpc() instanceof ResolvingServices members
-                ? Optional.of(members)
-                : Optional.empty();
     }
 
     /// Closes the server. No entries are applied after this returns.

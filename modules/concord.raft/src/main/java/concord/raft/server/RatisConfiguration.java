@@ -55,8 +55,6 @@ public final class RatisConfiguration {
         // Every member starts a new segment with each new leader, so time spent preallocating it
         // lengthens the failover.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(1L << 20));
-        // By default a returning member would wait up to 5 s. Retries are unlimited.
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10,300ms,2000000000");
         // A leader cut off from the majority steps down; until then strong reads check a quorum.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, time(electionTimeoutMax(settings).multipliedBy(2)));
@@ -108,9 +106,6 @@ public final class RatisConfiguration {
     private static void log(RaftProperties properties, long entryMaxBytes) {
         SizeInBytes entry = SizeInBytes.valueOf(entryMaxBytes);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
-        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, 1024);
-        // An entry is a batch already: it goes to the followers at once.
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
                 properties, SizeInBytes.valueOf(SNAPSHOT_CHUNK_BYTES));
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);

@@ -2,13 +2,10 @@ package concord.raft.server;
 
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
-import concord.raft.net.Followers;
 import concord.raft.net.GrpcTransport;
 import concord.raft.net.SerializingInterceptor;
-import concord.raft.peer.Addresses;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.RecipientInterceptor;
-import concord.raft.peer.VoteRequestInterceptor;
 import concord.raft.peer.WireInterceptor;
 import java.nio.file.Path;
 import org.apache.ratis.conf.Parameters;
@@ -17,7 +14,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
 
-/// The transport between members: gRPC, or none for a standalone member.
+/// The transport between members.
 ///
 /// @param properties Ratis' settings
 /// @param parameters objects that Ratis passes to the transport
@@ -25,27 +22,27 @@ public record Transport(RaftProperties properties, Parameters parameters) {
 
     /// The transport of a cluster member: Ratis' gRPC server with Concord's peer service added.
     ///
-    /// @param followers tracks the followers while this member leads
-    /// @param addresses the addresses of the other members
     /// @param tls the TLS configuration, or null for plaintext
     public static Transport grpc(
             Settings settings,
             Path directory,
             PeerService service,
-            Followers followers,
-            Addresses addresses,
+            GrpcTransport.Parts parts,
             Surroundings.Wire wire,
             @Nullable GrpcTlsConfig tls) {
         String node = settings.get(Settings.NODE_ID);
         Parameters parameters = new Parameters();
-        GrpcTransport.use(parameters, followers, addresses);
+        GrpcTransport.use(parameters, parts);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, ignored) -> {
+                    SerializingInterceptor serializing = new SerializingInterceptor();
+                    parts.links().loop().serve(builder);
+                    builder.directExecutor();
+                    builder.callExecutor(new CallThreads(service, parts.receiver(), serializing));
                     builder.addService(service.definition());
-                    builder.intercept(
-                            new SerializingInterceptor()); // the first is closest to Ratis
-                    builder.intercept(new VoteRequestInterceptor(followers::standsForElection));
+                    builder.intercept(parts.receiver()); // the first is closest to Ratis
+                    builder.intercept(serializing);
                     builder.intercept(new RecipientInterceptor(node));
                     if (!wire.equals(Surroundings.Wire.OPEN)) {
                         builder.intercept(new WireInterceptor(node, wire));

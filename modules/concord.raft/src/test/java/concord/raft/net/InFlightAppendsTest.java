@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /// The timeout and window size for entries in flight to a follower.
@@ -18,61 +19,56 @@ final class InFlightAppendsTest {
 
     @Test
     void aSmallOneIsLostAfterSeconds() {
-        inFlight.add(1, 100, 0);
+        inFlight.add(1, 1, 100, 0);
         assertFalse(isOverdueAfter(3));
         assertTrue(isOverdueAfter(4));
     }
 
     @Test
     void aLargeOneHasTheTimeThatASlowLinkTakes() {
-        inFlight.add(1, 16 << 20, 0);
+        inFlight.add(1, 1, 16 << 20, 0);
         assertFalse(isOverdueAfter(60));
         assertTrue(isOverdueAfter(70));
     }
 
     @Test
     void onlyUnacknowledgedEntriesNeedTransferTime() {
-        inFlight.add(1, 16 << 20, 0);
+        inFlight.add(1, 1, 16 << 20, 0);
         assertEquals(Duration.ofSeconds(64).toNanos(), inFlight.transferNanos());
-        inFlight.update(1, 2);
+        inFlight.acknowledge(1);
         assertEquals(0, inFlight.transferNanos());
     }
 
     @Test
     void afterALargeOneNothingFollowsUntilItHasArrived() {
-        inFlight.add(1, 100, 0);
-        assertFalse(inFlight.isEnough());
-        inFlight.add(2, 2 << 20, 0);
-        assertTrue(inFlight.isEnough());
-        inFlight.update(1, 3);
-        assertTrue(inFlight.isEnough());
-        inFlight.update(2, 3);
+        inFlight.add(1, 1, 100, 0);
+        assertFalse(inFlight.isFull());
+        inFlight.add(2, 2, 2 << 20, 0);
+        assertTrue(inFlight.isFull());
+        inFlight.acknowledge(1);
+        assertTrue(inFlight.isFull());
+        inFlight.acknowledge(2);
         assertTrue(inFlight.isEmpty());
-        assertFalse(inFlight.isEnough());
+        assertFalse(inFlight.isFull());
     }
 
     @Test
-    void aResentAppendIsInFlightOnce() {
-        inFlight.add(1, 100, 0);
-        inFlight.add(2, 2 << 20, 0);
-        inFlight.update(0, 2);
-        assertFalse(inFlight.isEnough());
-        assertFalse(inFlight.isEmpty());
-        inFlight.update(0, 1);
-        assertTrue(inFlight.isEmpty());
+    void aResendBeginsAtTheFirstUnacknowledgedEntry() {
+        inFlight.add(1, 3, 100, 0);
+        inFlight.add(4, 6, 100, 0);
+        inFlight.acknowledge(5);
+
+        assertEquals(OptionalLong.of(4), inFlight.clear());
+        assertEquals(OptionalLong.empty(), inFlight.clear());
+        assertFalse(isOverdueAfter(100));
     }
 
     @Test
-    void aConnectionOnWhichItIsLostTwiceIsStuck() {
-        long later = Duration.ofSeconds(4).toNanos();
-        inFlight.add(1, 100, 0);
-        assertFalse(inFlight.isStuck(later));
-        inFlight.update(0, 1);
-        inFlight.add(1, 100, later);
-        assertFalse(inFlight.isStuck(later));
-        assertTrue(inFlight.isStuck(2 * later));
-        inFlight.clear();
-        inFlight.add(1, 100, 0);
-        assertFalse(inFlight.isStuck(later));
+    void smallRequestsFillTheWindowToo() {
+        for (int index = 1; index <= InFlightAppends.WINDOW_REQUESTS; index++) {
+            assertFalse(inFlight.isFull());
+            inFlight.add(index, index, 100, 0);
+        }
+        assertTrue(inFlight.isFull());
     }
 }

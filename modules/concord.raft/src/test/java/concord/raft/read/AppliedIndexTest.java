@@ -108,6 +108,11 @@ class AppliedIndexTest {
         }
 
         @Override
+        public long term() {
+            return 1;
+        }
+
+        @Override
         public long committedIndex() {
             return 7;
         }

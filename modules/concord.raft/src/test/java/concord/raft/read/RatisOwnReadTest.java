@@ -2,9 +2,6 @@ package concord.raft.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import concord.raft.net.Followers;
-import concord.raft.net.GrpcTransport;
-import concord.raft.peer.Addresses;
 import concord.raft.peer.WireInterceptor;
 import concord.testkit.Await;
 import concord.testkit.FaultyNetwork;
@@ -29,6 +26,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -112,7 +110,7 @@ class RatisOwnReadTest {
     private RaftProperties properties(RaftPeer peer) {
         String address = peer.getAddress();
         RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, new GrpcTransport());
+        RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
         GrpcConfigKeys.Server.setPort(
                 properties, Integer.parseInt(address.substring(address.indexOf(':') + 1)));
         RaftServerConfigKeys.setStorageDir(
@@ -134,7 +132,6 @@ class RatisOwnReadTest {
     private Parameters parameters(RaftPeer peer) {
         String id = peer.getId().toString();
         Parameters parameters = new Parameters();
-        GrpcTransport.use(parameters, new Followers(), new Addresses());
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, _) -> {

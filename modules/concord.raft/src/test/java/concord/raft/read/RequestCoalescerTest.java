@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RequestCoalescerTest {
 
     private final List<CompletableFuture<Long>> asked = new ArrayList<>();
-    private final List<Runnable> paced = new ArrayList<>();
+    private final List<Runnable> timers = new ArrayList<>();
     private final RequestCoalescer<Long> rounds =
             new RequestCoalescer<>(
                     () -> {
@@ -21,7 +21,10 @@ class RequestCoalescerTest {
                         asked.add(question);
                         return question;
                     },
-                    paced::add);
+                    (task, _) -> {
+                        timers.add(task);
+                        return () -> {};
+                    });
 
     @Test
     void noCallerJoinsARoundThatHasBegun() {
@@ -31,6 +34,7 @@ class RequestCoalescerTest {
         asked.get(0).complete(1L);
         assertEquals(1, first.join());
         assertFalse(second.isDone());
+        timers.removeFirst().run();
         assertEquals(2, asked.size());
         asked.get(1).complete(2L);
         assertEquals(2, second.join());
@@ -44,10 +48,10 @@ class RequestCoalescerTest {
             crowd.add(rounds.join());
         }
         asked.get(0).complete(1L);
-        paced.removeFirst().run();
+        timers.removeFirst().run();
         asked.get(1).complete(2L);
         assertTrue(crowd.stream().allMatch(each -> each.join() == 2));
-        paced.removeFirst().run();
+        timers.removeFirst().run();
         assertEquals(2, asked.size());
 
         var _ = rounds.join();
@@ -55,7 +59,7 @@ class RequestCoalescerTest {
     }
 
     @Test
-    void theLastCallerToReturnBeginsAHeldRoundWithoutThePacer() {
+    void theLastCallerToReturnBeginsAHeldRoundBeforeItsTimer() {
         for (int i = 0; i < 10; i++) {
             var _ = rounds.join();
         }
@@ -65,7 +69,7 @@ class RequestCoalescerTest {
         assertEquals(2, asked.size());
 
         CompletableFuture<Long> late = rounds.join();
-        paced.removeFirst().run();
+        timers.removeFirst().run();
         assertEquals(2, asked.size());
         asked.get(1).complete(2L);
         assertEquals(2, returned.join());
@@ -80,5 +84,17 @@ class RequestCoalescerTest {
         assertTrue(first.isCompletedExceptionally());
         asked.get(1).complete(2L);
         assertEquals(2, second.join());
+    }
+
+    @Test
+    void closingFailsThePresentCallersAndLaterOnes() {
+        CompletableFuture<Long> asking = rounds.join();
+        CompletableFuture<Long> waiting = rounds.join();
+        rounds.close(new IllegalStateException("closed"));
+
+        assertTrue(asking.isCompletedExceptionally());
+        assertTrue(waiting.isCompletedExceptionally());
+        assertTrue(rounds.join().isCompletedExceptionally());
+        assertEquals(1, asked.size());
     }
 }

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
+import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
+import concord.raft.net.GrpcTransport;
 import concord.raft.peer.Addresses;
+import concord.raft.peer.Links;
 import concord.raft.peer.PeerService;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -44,7 +47,8 @@ class TransportTest {
 
     @Test
     void raftRequestsReachRatisOneAtATime() throws Exception {
-        Server server = start();
+        Links links = new Links("n1", () -> "", null, 1 << 20);
+        Server server = start(links);
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
                         .usePlaintext()
@@ -62,10 +66,11 @@ class TransportTest {
             mayReturn.release(2);
             channel.shutdownNow();
             server.shutdownNow();
+            links.close();
         }
     }
 
-    private Server start() throws IOException {
+    private Server start(Links links) throws IOException {
         PeerService.Handler unused =
                 (PeerService.Handler)
                         Proxy.newProxyInstance(
@@ -77,8 +82,8 @@ class TransportTest {
                         Settings.parse(Map.of("node.id", "n1")),
                         directory,
                         new PeerService(unused),
-                        new Followers(),
-                        new Addresses(),
+                        new GrpcTransport.Parts(
+                                links, new Addresses(), new Followers(), new AppendReceiver()),
                         Surroundings.Wire.OPEN,
                         null);
         NettyServerBuilder builder =

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three members of the last release are upgraded one by one while callers write.
 @Tag("long")
@@ -46,10 +48,11 @@ class UpgradeIT {
 
     @TempDir Path directory;
 
-    @Test
-    void nothingThatWasAcknowledgedIsLostAndNoMemberStops() throws Exception {
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void nothingThatWasAcknowledgedIsLostAndNoMemberStops(boolean tls) throws Exception {
         Path old = ReleasedImage.concord();
-        try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, OPTIONS);
+        try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, options(tls));
                 Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
             progress(callers);
 
@@ -105,6 +108,17 @@ class UpgradeIT {
                 assertEquals(0, cluster.stop(id), id);
             }
         }
+    }
+
+    private List<String> options(boolean tls) {
+        List<String> options = new ArrayList<>(OPTIONS);
+        if (tls) {
+            Image.concord(directory, "cert", "generate").succeed();
+            options.add("--raft-tls-cert=" + directory.resolve("certs/server.pem"));
+            options.add("--raft-tls-key=" + directory.resolve("certs/server-key.pem"));
+            options.add("--raft-tls-ca=" + directory.resolve("certs/ca.pem"));
+        }
+        return options;
     }
 
     /// Puts one key over and over: members keep as much log as their snapshot is large.

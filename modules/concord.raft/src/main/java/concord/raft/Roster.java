@@ -1,0 +1,78 @@
+package concord.raft;
+
+import concord.raft.peer.Addresses;
+import concord.raft.peer.Peer;
+import concord.raft.read.ReadBarrier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/// The members of a configuration, at their current addresses.
+///
+/// @param configuration null before this member has one
+/// @param moves the version of the addresses
+/// @param names all members, this one included
+/// @param others the other members whose address is known
+/// @param byName the same
+/// @param voters the voters of each half of the configuration
+record Roster(
+        @Nullable RaftConfiguration configuration,
+        long moves,
+        List<String> names,
+        List<Peer> others,
+        Map<String, Peer> byName,
+        List<ReadBarrier.Electorate> voters) {
+
+    static Roster of(String self, @Nullable RaftConfiguration configuration, Addresses addresses) {
+        long moves = addresses.version();
+        if (configuration == null) {
+            return new Roster(null, moves, List.of(), List.of(), Map.of(), List.of());
+        }
+        List<String> names = names(configuration.getAllPeers());
+        List<Peer> others = others(self, names, addresses);
+        return new Roster(
+                configuration,
+                moves,
+                names,
+                others,
+                others.stream().collect(Collectors.toMap(Peer::id, it -> it, (it, same) -> it)),
+                Stream.of(configuration.getCurrentPeers(), configuration.getPreviousPeers())
+                        .filter(half -> !half.isEmpty())
+                        .map(Roster::names)
+                        .map(half ->
+                                new ReadBarrier.Electorate(
+                                        half.size(),
+                                        others(self, half, addresses),
+                                        half.contains(self)))
+                        .toList());
+    }
+
+    private static List<String> names(Collection<RaftPeer> peers) {
+        return peers.stream().map(peer -> peer.getId().toString()).toList();
+    }
+
+    private static List<Peer> others(String self, List<String> names, Addresses addresses) {
+        return names.stream()
+                .filter(id -> !id.equals(self))
+                .flatMap(id -> addresses.of(id).map(address -> new Peer(id, address)).stream())
+                .toList();
+    }
+
+    /// Whether it is still up to date.
+    @SuppressWarnings("ReferenceEquality") // Ratis replaces a configuration, and never changes it
+    boolean isOf(@Nullable RaftConfiguration now, Addresses addresses) {
+        return now == configuration && addresses.version() == moves;
+    }
+
+    List<ReadBarrier.Electorate> electorates() {
+        if (voters.isEmpty()) {
+            throw new IllegalStateException("this member is starting");
+        }
+        return voters;
+    }
+}

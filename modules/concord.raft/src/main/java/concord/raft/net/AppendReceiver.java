@@ -1,0 +1,157 @@
+package concord.raft.net;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
+/// Serves the leader's streams of appends in place of Ratis' handler. It does not answer commit
+/// notices, and acknowledges no entry that is not synced.
+public final class AppendReceiver implements ServerInterceptor {
+
+    /// The call id of a commit notice. A member of 0.1.0 answers it like a heartbeat.
+    static final long NOTICE = -1;
+
+    /// The leader sends the entries again after its next heartbeat.
+    private static final Status NOT_SYNCED =
+            Status.UNAVAILABLE.withDescription("the entries are not synced yet");
+
+    private volatile @Nullable RaftServer server;
+    private volatile RaftServer.@Nullable Division division;
+
+    private volatile long lastAppendNanos;
+
+    /// The newest append that had something to write. [SerializingInterceptor] orders the access.
+    private Future<?> lastWrite = CompletableFuture.completedFuture(null);
+
+    /// Serves nothing before [#serve].
+    public AppendReceiver() {}
+
+    void serve(RaftServer ratis) {
+        server = ratis;
+    }
+
+    /// Whether this is the method that it serves.
+    public static boolean serves(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName()
+                .equals(RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName());
+    }
+
+    /// Whether this member is a follower, and not about to stand for election. In any other role,
+    /// an append waits for threads to end.
+    public boolean isFollowing() {
+        RaftServer.Division now = division;
+        return now != null
+                && now.getInfo().isFollower()
+                && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAppendNanos)
+                        < now.properties().minRpcTimeoutMs() * 3L / 4;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the method determines the types
+    public <I, O> ServerCall.Listener<I> interceptCall(
+            ServerCall<I, O> call, Metadata headers, ServerCallHandler<I, O> next) {
+        if (!serves(call.getMethodDescriptor())) {
+            return next.startCall(call, headers);
+        }
+        call.sendHeaders(new Metadata());
+        call.request(1);
+        return (ServerCall.Listener<I>) new Appends((ServerCall<?, AppendEntriesReplyProto>) call);
+    }
+
+    private final class Appends extends ServerCall.Listener<AppendEntriesRequestProto> {
+
+        private final ServerCall<?, AppendEntriesReplyProto> call;
+        private boolean isEnded;
+
+        Appends(ServerCall<?, AppendEntriesReplyProto> call) {
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(AppendEntriesRequestProto request) {
+            try {
+                RaftServer ratis = Objects.requireNonNull(server);
+                if (division == null) {
+                    division =
+                            ratis.getDivision(
+                                    ProtoUtils.toRaftGroupId(
+                                            request.getServerRequest().getRaftGroupId()));
+                }
+                lastAppendNanos = System.nanoTime();
+                boolean isResent = isResent(request);
+                if (isResent && !lastWrite.isDone()) {
+                    end(NOT_SYNCED);
+                    return;
+                }
+                CompletableFuture<AppendEntriesReplyProto> reply =
+                        ratis.appendEntriesAsync(request);
+                if (!isResent && request.getEntriesCount() > 0 && !reply.isDone()) {
+                    lastWrite = reply;
+                }
+                var unused = reply.whenComplete(this::answer);
+                call.request(1);
+            } catch (IOException | RuntimeException e) {
+                end(Status.UNAVAILABLE.withDescription(e.getMessage()));
+            }
+        }
+
+        private synchronized void answer(
+                @Nullable AppendEntriesReplyProto reply, @Nullable Throwable failure) {
+            if (reply == null) {
+                end(Status.UNAVAILABLE.withDescription(String.valueOf(failure)));
+            } else if (!isSynced(reply)) {
+                end(NOT_SYNCED);
+            } else if (!isEnded && reply.getServerReply().getCallId() != NOTICE) {
+                call.sendMessage(reply);
+            }
+        }
+
+        /// Ratis acknowledges such entries at once, even if they are still queued for the disk. Its
+        /// synced index does not tell either, while a truncation is queued before them.
+        private boolean isResent(AppendEntriesRequestProto request) {
+            if (request.getEntriesCount() == 0) {
+                return false;
+            }
+            LogEntryProto last = request.getEntries(request.getEntriesCount() - 1);
+            TermIndex own = log().getTermIndex(last.getIndex());
+            return own != null && own.getTerm() == last.getTerm();
+        }
+
+        private boolean isSynced(AppendEntriesReplyProto reply) {
+            return reply.getMatchIndex() <= log().getFlushIndex();
+        }
+
+        private RaftLog log() {
+            return Objects.requireNonNull(division).getRaftLog();
+        }
+
+        @Override
+        public void onHalfClose() {
+            end(Status.OK);
+        }
+
+        private synchronized void end(Status status) {
+            if (!isEnded) {
+                isEnded = true;
+                call.close(status, new Metadata());
+            }
+        }
+    }
+}

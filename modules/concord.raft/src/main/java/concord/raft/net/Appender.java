@@ -1,0 +1,430 @@
+package concord.raft.net;
+
+import concord.raft.peer.Addresses;
+import concord.raft.peer.Connection;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.NetworkLoop;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.OpenSegment;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/// Replicates the leader's log to one follower, over Ratis' own streams (ADR 25).
+///
+/// All of it runs on the [NetworkLoop], where the replies arrive. The thread that Ratis gives each
+/// appender only does what may block: it reads old entries from disk, and sends snapshots.
+///
+/// Entries and commit notices use the bulk connection, and heartbeats the other one, so a large
+/// entry on a slow link causes no election. A follower whose callers wait for a commit is notified
+/// at once. So are the others, except in a stream of entries: the next one then carries the commit,
+/// or a notice after 10 ms without one.
+final class Appender extends LogAppenderBase {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+
+    private static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final Links links;
+    private final NetworkLoop loop;
+    private final Addresses addresses;
+    private final BlockingQueue<Runnable> slowWork = new LinkedBlockingQueue<>();
+    private final AtomicBoolean isWoken = new AtomicBoolean(true); // until it runs
+    private final AtomicLong awaited = new AtomicLong(-1);
+    private volatile boolean isAnswering;
+
+    // Confined to the loop.
+    private final InFlightAppends inFlight = new InFlightAppends();
+    private @Nullable Endpoint address;
+    private Connection.@Nullable Stream<AppendEntriesRequestProto> entries;
+    private Connection.@Nullable Stream<AppendEntriesRequestProto> heartbeats;
+    private long callId;
+
+    /// A refusal of an earlier request is out of date.
+    private long firstValidCall;
+
+    /// Whether only heartbeats are sent until the follower answers.
+    private boolean isProbing;
+
+    private boolean isCatchingUp;
+    private long heardNanos = System.nanoTime();
+
+    /// The commit index in the last notice, and in the last request of any kind.
+    private long noticed = -1;
+
+    private long told = -1;
+
+    /// When entries were last sent, and whether that was soon after the ones before.
+    private long sentNanos = System.nanoTime();
+
+    private boolean isStream;
+    private boolean isNoticeScheduled;
+
+    Appender(
+            RaftServer.Division server,
+            LeaderState state,
+            FollowerInfo follower,
+            Links links,
+            Addresses addresses) {
+        super(server, state, follower);
+        this.links = links;
+        this.loop = links.loop();
+        this.addresses = addresses;
+        this.isProbing = state.isFollowerBootstrapping(follower);
+    }
+
+    /// Runs until Ratis interrupts it, when this member loses leadership or the follower is gone.
+    @Override
+    public void run() throws InterruptedException {
+        try {
+            loop.execute(this::keepTime); // first, since a removed follower must get nothing
+            loop.execute(this::woken);
+            while (isRunning()) {
+                slowWork.take().run();
+            }
+        } finally {
+            loop.execute(this::disconnect);
+        }
+    }
+
+    /// Called by Ratis when the log or the commit index has advanced.
+    @Override
+    public void notifyLogAppender() {
+        if (isWoken.compareAndSet(false, true)) {
+            loop.execute(this::woken);
+        }
+    }
+
+    private void woken() {
+        isWoken.set(false);
+        advance();
+    }
+
+    /// Records that callers on the follower wait until it knows that this index is committed.
+    void isAwaited(long index) {
+        if (awaited.getAndAccumulate(index, Math::max) < index
+                && index <= getRaftLog().getLastCommittedIndex()) {
+            notifyLogAppender();
+        }
+    }
+
+    /// Whether the follower has replied within this time, on a stream that is still open.
+    boolean isHeard(Duration silence) {
+        return isAnswering
+                && getFollower().getLastRpcResponseTime().elapsedTimeMs() < silence.toMillis();
+    }
+
+    /// Sends whatever is due.
+    private void advance() {
+        try {
+            if (isRunning() && !isProbing) {
+                boolean isUrgent = noticed < awaited.get();
+                if (isUrgent) {
+                    sendNotice(); // entries carry the commit too, but it counts after their fsync
+                }
+                sendEntries();
+                if (!isUrgent && told < known()) {
+                    noticeSoon();
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            resend(e); // Ratis also throws when this member has just lost leadership
+        }
+    }
+
+    private void sendEntries() throws IOException {
+        while (!isCatchingUp && !inFlight.isFull()) {
+            long next = getFollower().getNextIndex();
+            if (next >= getRaftLog().getNextIndex()) {
+                return;
+            }
+            if (!OpenSegment.has(getRaftLog(), next)
+                    || getLeaderState().isFollowerBootstrapping(getFollower())
+                    || getPrevious(next) == null) {
+                Endpoint to = address();
+                isCatchingUp = true;
+                slowWork.add(() -> catchUp(next, to));
+            } else {
+                send(Excerpt.read(this, next));
+            }
+        }
+    }
+
+    /// Runs on the appender's thread.
+    private void catchUp(long next, Endpoint to) {
+        Runnable then;
+        try {
+            SnapshotInfo snapshot = shouldInstallSnapshot();
+            if (snapshot == null) {
+                Excerpt excerpt = Excerpt.read(this, next);
+                then = () -> sendUnlessRewound(excerpt);
+            } else {
+                SnapshotSender.send(this, snapshot, links.bulk(to));
+                then = () -> installed(snapshot);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        } catch (IOException | RuntimeException e) {
+            then = () -> resend(e);
+        }
+        Runnable result = then;
+        loop.execute(() -> {
+            isCatchingUp = false;
+            result.run();
+            advance();
+        });
+    }
+
+    private void sendUnlessRewound(Excerpt excerpt) {
+        try {
+            if (isRunning() && !isProbing && excerpt.first() == getFollower().getNextIndex()) {
+                send(excerpt);
+            }
+        } catch (RuntimeException e) {
+            resend(e);
+        }
+    }
+
+    private void installed(SnapshotInfo snapshot) {
+        rewind(snapshot.getIndex() + 1);
+        getFollower().updateMatchIndex(snapshot.getIndex());
+        getFollower().setAttemptedToInstallSnapshot();
+    }
+
+    private void send(Excerpt excerpt) {
+        AppendEntriesRequestProto request =
+                request(excerpt.entries(), excerpt.previous(), callId++);
+        entries().send(request);
+        long now = System.nanoTime();
+        isStream = now - sentNanos < STREAM_NANOS;
+        sentNanos = now;
+        inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), now);
+        getFollower().increaseNextIndex(excerpt.last() + 1);
+        told = Math.max(told, request.getLeaderCommit());
+    }
+
+    /// Ratis fills in the term, and throws if this member has left it. Entries that were read
+    /// before are therefore this leader's.
+    private AppendEntriesRequestProto request(
+            List<LogEntryProto> sent, @Nullable TermIndex previous, long id) {
+        return getLeaderState().newAppendEntriesRequestProto(getFollower(), sent, previous, id);
+    }
+
+    /// The highest index that the follower can apply: it is committed, and on its disk.
+    private long known() {
+        return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
+    }
+
+    private void sendNotice() {
+        long index = known();
+        TermIndex previous = index > noticed ? getPrevious(index + 1) : null;
+        if (previous != null) {
+            entries().send(request(List.of(), previous, AppendReceiver.NOTICE));
+        }
+        noticed = Math.max(noticed, index);
+        told = Math.max(told, index);
+    }
+
+    private void noticeSoon() {
+        long left = STREAM_NANOS - (System.nanoTime() - sentNanos);
+        if (!isStream || left <= 0) {
+            sendNotice();
+        } else if (!isNoticeScheduled) {
+            isNoticeScheduled = true;
+            loop.schedule(
+                    () -> {
+                        isNoticeScheduled = false;
+                        advance();
+                    },
+                    left);
+        }
+    }
+
+    /// Sends heartbeats and replaces stuck connections. Schedules itself.
+    private void keepTime() {
+        if (!isRunning()) {
+            return;
+        }
+        try {
+            if (isRemoved()) {
+                getLeaderState().restart(this); // stops this appender, as the member is gone
+                return;
+            }
+            checkConnections(System.nanoTime());
+            if (getHeartbeatWaitTimeMs() <= 0) {
+                sendHeartbeat();
+            }
+        } catch (RuntimeException e) {
+            resend(e);
+        }
+        long millis = Math.max(1, getHeartbeatWaitTimeMs());
+        loop.schedule(this::keepTime, TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    /// A leader elected during the follower's removal completes the removal, but Ratis keeps its
+    /// appender running. That would prevent adding a member with the same name again.
+    private boolean isRemoved() {
+        return getServer().getRaftConf().getPeer(getFollowerId()) == null
+                && !getLeaderState().isFollowerBootstrapping(getFollower());
+    }
+
+    /// A connection that loses all messages looks healthy until TCP gives up, minutes later.
+    private void checkConnections(long now) {
+        Endpoint to = address();
+        if (!addresses.of(getFollowerId().toString()).orElse(to).equals(to)) {
+            disconnect();
+            resend("it has moved");
+        } else if (inFlight.isOverdue(now)) {
+            links.bulk(to).renew();
+            resend("entries were not acknowledged");
+        }
+        long patience =
+                TimeUnit.MILLISECONDS.toNanos(2L * getServer().properties().maxRpcTimeoutMs());
+        if (!isCatchingUp && now - heardNanos > patience + inFlight.transferNanos()) {
+            heardNanos = now;
+            closeHeartbeats();
+            links.control(to).renew();
+        }
+    }
+
+    /// Names the follower's last entry, so that it reports a gap, unless more are on their way.
+    private void sendHeartbeat() {
+        getFollower().updateLastRpcSendTime(true);
+        resetHeartbeatTrigger();
+        TermIndex previous =
+                inFlight.isEmpty() && !isCatchingUp
+                        ? getPrevious(getFollower().getNextIndex())
+                        : null;
+        AppendEntriesRequestProto request = request(List.of(), previous, callId++);
+        if (heartbeats == null) {
+            heartbeats = open(links.control(address()), this::heartbeatsEnded);
+        }
+        // Without an entry to compare, Ratis would let the follower commit its first one.
+        heartbeats.send(
+                previous == null ? request.toBuilder().setLeaderCommit(-1).build() : request);
+    }
+
+    private void heartbeatsEnded(Status why) {
+        LOG.log(System.Logger.Level.DEBUG, "A heartbeat to {0} failed: {1}", getFollowerId(), why);
+        heartbeats = null;
+        isAnswering = false;
+    }
+
+    private void replied(AppendEntriesReplyProto reply) {
+        if (!isRunning()) {
+            return;
+        }
+        FollowerInfo follower = getFollower();
+        follower.updateLastRpcResponseTime();
+        heardNanos = System.nanoTime();
+        isAnswering = true;
+        isProbing = false;
+        switch (reply.getResult()) {
+            case SUCCESS -> {
+                inFlight.acknowledge(reply.getMatchIndex());
+                // Its commit index stands in for an acknowledgement that was lost.
+                long match = Math.max(reply.getMatchIndex(), reply.getFollowerCommit());
+                if (follower.updateMatchIndex(match)) {
+                    getLeaderState().onFollowerSuccessAppendEntries(follower);
+                }
+            }
+            case INCONSISTENCY -> {
+                if (reply.getServerReply().getCallId() >= firstValidCall) {
+                    rewind(reply.getNextIndex());
+                }
+            }
+            case NOT_LEADER, UNRECOGNIZED -> {
+                resend("it is in term " + reply.getTerm());
+                getLeaderState().onFollowerTerm(follower, reply.getTerm());
+            }
+        }
+        advance();
+    }
+
+    private void rewind(long next) {
+        inFlight.clear();
+        getFollower().setNextIndex(next);
+        firstValidCall = callId;
+    }
+
+    /// Gives up on what is in flight, and sends it again once the follower answers a heartbeat.
+    private void resend(Object why) {
+        LOG.log(System.Logger.Level.DEBUG, "Replication to {0} paused: {1}", getFollowerId(), why);
+        closeEntries();
+        rewind(inFlight.clear().orElse(getFollower().getNextIndex()));
+        isProbing = true;
+        noticed = -1;
+        told = -1;
+    }
+
+    private Connection.Stream<AppendEntriesRequestProto> entries() {
+        if (entries == null) {
+            entries = open(links.bulk(address()), this::resend);
+        }
+        return entries;
+    }
+
+    private Connection.Stream<AppendEntriesRequestProto> open(
+            Connection connection, Consumer<Status> ended) {
+        return connection.open(
+                RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), this::replied, ended);
+    }
+
+    private Endpoint address() {
+        if (address == null) {
+            address = addresses.require(getFollowerId().toString());
+        }
+        return address;
+    }
+
+    private void closeEntries() {
+        if (entries != null) {
+            entries.close();
+            entries = null;
+        }
+    }
+
+    private void closeHeartbeats() {
+        if (heartbeats != null) {
+            heartbeats.close();
+            heartbeats = null;
+        }
+    }
+
+    private void disconnect() {
+        closeEntries();
+        closeHeartbeats();
+        address = null;
+    }
+
+    /// Only Ratis' read index uses call ids, and Concord has its own.
+    @Override
+    public long getCallId() {
+        return 0;
+    }
+
+    @Override
+    public Comparator<Long> getCallIdComparator() {
+        return Comparator.naturalOrder();
+    }
+}

@@ -1,0 +1,124 @@
+package concord.raft.net;
+
+import concord.raft.peer.Addresses;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.ExecutionException;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+
+/// Ratis' gRPC server, with Concord's [Links] in place of its clients. Those would keep a member's
+/// first address for ever, and open two more connections to each.
+final class MemberRpc implements GrpcServices {
+
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
+
+    private final GrpcServices server;
+    private final Links links;
+    private final Addresses addresses;
+
+    MemberRpc(GrpcServices server, Links links, Addresses addresses) {
+        this.server = server;
+        this.links = links;
+        this.addresses = addresses;
+    }
+
+    /// Called for every configuration in the log, including repeated ones.
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        peers.forEach(each -> Peer.of(each).ifPresent(addresses::configured));
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return call(
+                RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
+                request.getServerRequest(),
+                request);
+    }
+
+    /// The reply is often lost, because a leader that hands over closes at once. Ratis would log
+    /// that with a stack trace, although only the election counts.
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(
+            StartLeaderElectionRequestProto request) {
+        try {
+            return call(
+                    RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod(),
+                    request.getServerRequest(),
+                    request);
+        } catch (IOException e) {
+            System.getLogger("concord.raft")
+                    .log(System.Logger.Level.DEBUG, "a transfer was not confirmed", e);
+            return StartLeaderElectionReplyProto.getDefaultInstance();
+        }
+    }
+
+    private <I, O> O call(MethodDescriptor<I, O> method, RaftRpcRequestProto head, I request)
+            throws IOException {
+        Endpoint to = addresses.require(head.getReplyId().toStringUtf8());
+        try {
+            return links.control(to).call(method, request, CALL_LIMIT).get();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while calling " + to);
+        }
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
+            throws IOException {
+        return server.appendEntries(request); // refused: only Ratis' default appender calls it
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
+            throws IOException {
+        return server.installSnapshot(request); // likewise
+    }
+
+    /// A [Connection] handles its own failures.
+    @Override
+    public void handleException(RaftPeerId id, Exception e, boolean reconnect) {}
+
+    @Override
+    public void start() throws IOException {
+        server.start();
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return server.getRpcType();
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return server.getInetSocketAddress();
+    }
+}

@@ -1,0 +1,77 @@
+package concord.raft.net;
+
+import concord.raft.peer.Connection;
+import java.io.IOException;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.statemachine.SnapshotInfo;
+
+/// Sends a snapshot to a follower, with at most two chunks in memory.
+final class SnapshotSender {
+
+    /// The follower syncs the whole file before its last reply: about a minute for 10 GB.
+    private static final long REPLY_SECONDS = 120;
+
+    private final LogAppender leader;
+    private final Connection connection;
+
+    /// Replies, and at last the status of the stream.
+    private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+
+    private SnapshotSender(LogAppender leader, Connection connection) {
+        this.leader = leader;
+        this.connection = connection;
+    }
+
+    /// Returns when the follower has this snapshot, or a state that is at least as new.
+    static void send(LogAppender leader, SnapshotInfo snapshot, Connection connection)
+            throws IOException, InterruptedException {
+        new SnapshotSender(leader, connection).send(snapshot);
+    }
+
+    private void send(SnapshotInfo snapshot) throws IOException, InterruptedException {
+        Connection.Stream<InstallSnapshotRequestProto> stream =
+                connection.open(
+                        RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(),
+                        received::add,
+                        received::add);
+        try {
+            boolean isFirst = true;
+            for (InstallSnapshotRequestProto chunk :
+                    leader.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
+                stream.send(chunk);
+                if (!isFirst && !wantsMore()) {
+                    return;
+                }
+                isFirst = false;
+            }
+            wantsMore();
+        } finally {
+            stream.close();
+        }
+    }
+
+    /// Waits for the next reply.
+    private boolean wantsMore() throws IOException, InterruptedException {
+        Object next = received.poll(REPLY_SECONDS, TimeUnit.SECONDS);
+        if (!(next instanceof InstallSnapshotReplyProto reply)) {
+            if (next == null) {
+                connection.renew();
+            }
+            throw new IOException("the snapshot was not acknowledged: " + next);
+        }
+        leader.getFollower().updateLastRpcResponseTime();
+        return switch (reply.getResult()) {
+            case SUCCESS -> true;
+            case ALREADY_INSTALLED -> false;
+            // A newer term is in the reply to the next heartbeat too.
+            default -> throw new IOException("the snapshot was refused: " + reply.getResult());
+        };
+    }
+}

@@ -1,0 +1,205 @@
+package concord.raft.peer;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.Context;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to another member. It opens on first use and can be replaced when it seems stuck:
+/// after a partition TCP retransmits at growing intervals, up to minutes, and the cluster must
+/// recover as soon as the network does.
+public final class Connection {
+
+    /// A connection is replaced only after this long without a message.
+    static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// A new one has more time, since opening takes several round trips.
+    private static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Endpoint to;
+    private final Supplier<ManagedChannel> opener;
+    private final NetworkLoop loop;
+    private @Nullable ManagedChannel channel;
+    private volatile long heardNanos;
+    private boolean closed;
+
+    /// One side of a call that streams in both directions.
+    ///
+    /// @param <T> the type of the messages that this member sends
+    public interface Stream<T> {
+
+        /// Sends a message, which may be lost. Does not block.
+        void send(T message);
+
+        /// Ends the stream. Its listeners are not called any more.
+        void close();
+    }
+
+    Connection(Endpoint to, Supplier<ManagedChannel> opener, NetworkLoop loop) {
+        this.to = to;
+        this.opener = opener;
+        this.loop = loop;
+    }
+
+    private <I, O> ClientCall<I, O> newCall(MethodDescriptor<I, O> method, CallOptions options) {
+        ManagedChannel now;
+        boolean isClosed;
+        synchronized (this) {
+            if (channel == null) {
+                channel = opener.get();
+                heardNanos = System.nanoTime() + OPENING_NANOS;
+            }
+            now = channel;
+            isClosed = closed;
+        }
+        if (isClosed) {
+            now.shutdownNow();
+        }
+        // A call must not inherit the cancellation of a request that this thread is serving.
+        Context outer = Context.ROOT.attach();
+        try {
+            return now.newCall(method, options);
+        } finally {
+            Context.ROOT.detach(outer);
+        }
+    }
+
+    /// Makes a call with one reply, whose continuations may block.
+    ///
+    /// @return fails with the remote or transport error
+    public <I, O> CompletableFuture<O> call(
+            MethodDescriptor<I, O> method, I request, Duration limit) {
+        CompletableFuture<O> reply = new CompletableFuture<>();
+        ClientCalls.asyncUnaryCall(
+                newCall(method, CallOptions.DEFAULT.withDeadlineAfter(limit)),
+                request,
+                new StreamObserver<>() {
+                    @Override
+                    public void onNext(O value) {
+                        heardNanos = System.nanoTime();
+                        reply.complete(value);
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        Status status = Status.fromThrowable(failure);
+                        failed(status);
+                        reply.completeExceptionally(failure(status));
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        reply.completeExceptionally(failure(Status.OK));
+                    }
+                });
+        return reply;
+    }
+
+    /// Opens a stream. The listeners run on the [NetworkLoop].
+    ///
+    /// @param ended called once, unless this side ends the stream first
+    public <I, O> Stream<I> open(
+            MethodDescriptor<I, O> method, Consumer<O> received, Consumer<Status> ended) {
+        OpenStream<I, O> stream =
+                new OpenStream<>(
+                        newCall(method, CallOptions.DEFAULT.withExecutor(loop)), received, ended);
+        stream.call.start(stream, new Metadata());
+        stream.call.request(Integer.MAX_VALUE);
+        return stream;
+    }
+
+    private void failed(Status status) {
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            renew();
+        } else if (status.getCode() == Status.Code.UNAVAILABLE) {
+            current().ifPresent(ManagedChannel::resetConnectBackoff);
+        }
+    }
+
+    private synchronized Optional<ManagedChannel> current() {
+        return Optional.ofNullable(channel);
+    }
+
+    /// The exception for a call that ended with this status.
+    public RuntimeException failure(Status status) {
+        String said = status.isOk() ? "the call ended early" : status.getDescription();
+        return new IllegalStateException(
+                to + ": " + (said == null ? status.getCode().toString() : said));
+    }
+
+    /// Fails all calls and reconnects for the next one, unless the connection is merely slow.
+    public void renew() {
+        ManagedChannel old;
+        synchronized (this) {
+            old = channel;
+            if (old == null || System.nanoTime() - heardNanos < SILENCE_NANOS) {
+                return;
+            }
+            channel = null;
+        }
+        old.shutdownNow();
+    }
+
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        current().ifPresent(ManagedChannel::shutdownNow);
+    }
+
+    private final class OpenStream<I, O> extends ClientCall.Listener<O> implements Stream<I> {
+
+        private final ClientCall<I, O> call;
+        private final Consumer<O> received;
+        private final Consumer<Status> ended;
+        private volatile boolean isOver;
+
+        OpenStream(ClientCall<I, O> call, Consumer<O> received, Consumer<Status> ended) {
+            this.call = call;
+            this.received = received;
+            this.ended = ended;
+        }
+
+        @Override
+        public synchronized void send(I message) {
+            if (!isOver) {
+                call.sendMessage(message);
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            isOver = true;
+            call.cancel("the stream is closed", null);
+        }
+
+        @Override
+        public void onMessage(O message) {
+            heardNanos = System.nanoTime();
+            if (!isOver) {
+                received.accept(message);
+            }
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            if (!isOver) {
+                isOver = true;
+                failed(status);
+                ended.accept(status);
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package concord.raft.server;
+
+import concord.raft.net.AppendReceiver;
+import concord.raft.net.SerializingInterceptor;
+import concord.raft.peer.PeerService;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
+
+/// Chooses the thread for each message from another member. Appends, forwarded entries and
+/// questions stay on the `NetworkLoop` while nothing can make them wait. All else may block.
+///
+/// gRPC passes on one task of a call at a time, so its messages keep their order.
+final class CallThreads implements ServerCallExecutorSupplier {
+
+    /// Its threads end after a second without work, so it needs no closing.
+    private final Executor pool =
+            new ThreadPoolExecutor(
+                    0,
+                    Integer.MAX_VALUE,
+                    1,
+                    TimeUnit.SECONDS,
+                    new SynchronousQueue<>(),
+                    Thread.ofPlatform().daemon().name("concord-peer").factory());
+
+    private final PeerService service;
+    private final AppendReceiver appends;
+    private final SerializingInterceptor serializing;
+
+    CallThreads(PeerService service, AppendReceiver appends, SerializingInterceptor serializing) {
+        this.service = service;
+        this.appends = appends;
+        this.serializing = serializing;
+    }
+
+    @Override
+    public <I, O> Executor getExecutor(ServerCall<I, O> call, Metadata headers) {
+        MethodDescriptor<I, O> method = call.getMethodDescriptor();
+        if (AppendReceiver.serves(method)) {
+            BooleanSupplier isFollowing = appends::isFollowing;
+            return task -> {
+                if (!serializing.runIfFree(isFollowing, task)) {
+                    pool.execute(task);
+                }
+            };
+        }
+        BooleanSupplier isQuick = service.isQuick(method);
+        return task -> {
+            if (isQuick.getAsBoolean()) {
+                task.run();
+            } else {
+                pool.execute(task);
+            }
+        };
+    }
+}
