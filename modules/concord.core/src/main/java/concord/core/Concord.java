@@ -302,6 +302,15 @@ public final class Concord implements AutoCloseable {
         return member.memory();
     }
 
+    /// Commits entries that change nothing, each followed by a strong read's round, so that the
+    /// JVMs of a cluster compile that code before the first callers need it. A few hundred rounds
+    /// are enough. They take no revision and are not audited.
+    ///
+    /// @throws ConcordException if a round fails, as a write would
+    public void warmUp(int rounds) {
+        member.warmUp(rounds);
+    }
+
     /// Starts the installed servers, such as `concord.web`, with this member's settings. They stop
     /// when the member is closed.
     ///

@@ -10,6 +10,8 @@ import java.util.logging.Logger;
 /// record.
 public final class Log implements AutoCloseable {
 
+    private static final ThreadLocal<Boolean> IS_QUIET = ThreadLocal.withInitial(() -> false);
+
     private final Logger libraries = Logger.getLogger("");
     private final Logger own = Logger.getLogger(LogProvider.OWN_LOGGER);
 
@@ -45,6 +47,7 @@ public final class Log implements AutoCloseable {
                     case TEXT -> new Lines(target);
                     case JSON -> new JsonLines(target, settings.get(Settings.NODE_ID));
                 };
+        lines.setFilter(line -> !IS_QUIET.get() || !line.getLevel().equals(Level.INFO));
         log.libraries.addHandler(lines);
         log.libraries.setLevel(level.libraries());
         log.own.setLevel(level.own());
@@ -52,6 +55,16 @@ public final class Log implements AutoCloseable {
         log.belowRatis.setLevel(level.libraries());
         log.starts.setLevel(isDebug ? null : Level.OFF);
         return log;
+    }
+
+    /// Runs work whose INFO lines would mislead an operator.
+    public static void withoutInfo(Runnable work) {
+        IS_QUIET.set(true);
+        try {
+            work.run();
+        } finally {
+            IS_QUIET.remove();
+        }
     }
 
     /// Sets the Raft term for subsequent records.

@@ -54,6 +54,7 @@ public final class Server {
             parts.push(new Part("answering on " + endpoint.address(), endpoint));
             addresses.add(endpoint.address());
         }
+        WarmUp.start(concord, endpoints);
         return addresses;
     }
 

@@ -2,6 +2,7 @@ package concord.core.member;
 
 import concord.core.CompressionStatistics;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Member;
 import concord.core.Role;
 import concord.core.Settings;
@@ -10,6 +11,7 @@ import concord.core.auth.Access;
 import concord.core.auth.Token;
 import concord.core.backup.BackupSchedule;
 import concord.core.backup.LocalBackups;
+import concord.core.command.Command;
 import concord.core.face.AccessFace;
 import concord.core.guard.Caller;
 import concord.core.guard.Gate;
@@ -71,6 +73,7 @@ public final class LocalMember implements AutoCloseable {
     private final BackupSchedule schedule;
     private final Compressor compressor;
     private final Context context;
+    private final Calls calls;
     private final LocalHandler local;
     private final Access access;
     private final Logins logins;
@@ -100,7 +103,7 @@ public final class LocalMember implements AutoCloseable {
         this.context = Context.of(settings);
         FullStoreLog full = new FullStoreLog(this::memory, System.getLogger("concord"));
         machine.onApplied(full::applied);
-        Calls calls = new Calls(engine, machine, settings).onOverload(full::refused);
+        this.calls = new Calls(engine, machine, settings).onOverload(full::refused);
         LocalBackups backups =
                 new LocalBackups(
                         calls,
@@ -280,6 +283,14 @@ public final class LocalMember implements AutoCloseable {
     public StoreMemory memory() {
         MemoryBounds bounds = engine.bounds(MemoryBounds.of(settings));
         return new StoreMemory(machine.heldBytes(bounds.historyBytes()), bounds.storeBytes());
+    }
+
+    /// Runs rounds that have no effect.
+    public void warmUp(int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            calls.write(new Command.Tick(0), reply -> reply, context.timeout());
+            calls.awaitBarrier(context.reading(Consistency.STRONG));
+        }
     }
 
     private List<Member> membersIfLeader() {

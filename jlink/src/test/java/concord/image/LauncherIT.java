@@ -1,0 +1,77 @@
+package concord.image;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.testkit.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The launcher recognises a member of a cluster, wherever its settings are given. A stand-in for
+/// `java` prints the options.
+class LauncherIT {
+
+    @TempDir Path image;
+
+    private String options(int cores, String variable, String arguments) throws IOException {
+        Path bin = Files.createDirectories(image.resolve("bin"));
+        Path launcher = Files.copy(Image.PATH.resolve("bin/concord"), bin.resolve("concord"));
+        script(bin.resolve("java"), "echo \"$@\"");
+        script(bin.resolve("nproc"), "echo " + cores);
+        Files.writeString(image.resolve("three.yaml"), "cluster:\n  members: [a@h:1, b@h:2]\n");
+        Files.writeString(image.resolve("one.yaml"), "# cluster.members: a@h:1\nhttp.port: 1\n");
+        Map<String, String> environment = new HashMap<>();
+        environment.put("PATH", bin + ":" + System.getenv("PATH"));
+        environment.put("CONCORD_JAVA_OPTS", "");
+        if (!variable.isEmpty()) {
+            environment.put(variable.split("=", 2)[0], variable.split("=", 2)[1]);
+        }
+        try (ServerProcess run =
+                ServerProcess.run(launcher, image, environment, List.of(arguments.split(" ")))) {
+            return run.end().out();
+        }
+    }
+
+    private static void script(Path file, String command) throws IOException {
+        assertTrue(Files.writeString(file, "#!/bin/sh\n" + command).toFile().setExecutable(true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | ''                            | start --cluster-members a@h:1,b@h:2
+                    true  | ''                            | start --cluster-discovery=dns
+                    true  | CONCORD_CLUSTER_MEMBERS=a@h:1 | start
+                    true  | ''                            | start --config three.yaml
+                    true  | CONCORD_CONFIG=three.yaml     | start
+                    true  | ''                            | etcd --initial-cluster a=u,b=v
+                    true  | ETCD_INITIAL_CLUSTER=a=u,b=v  | etcd
+                    false | ''                            | start
+                    false | CONCORD_CONFIG=three.yaml     | start --config=one.yaml
+                    false | ''                            | etcd --initial-cluster=a=u
+                    false | CONCORD_CONFIG=three.yaml     | get key
+                    """)
+    void onlyAMemberOfAClusterWarmsUp(boolean warmsUp, String variable, String arguments)
+            throws IOException {
+        assertEquals(warmsUp, options(2, variable, arguments).contains("concord.warm-up=true"));
+    }
+
+    @Test
+    void aLargerMachineKeepsTheOptimizingCompiler() throws IOException {
+        String options = options(3, "", "start --config three.yaml");
+
+        assertTrue(options.contains("G1ExpandByPercentOfAvailable"), options);
+        assertFalse(options.contains("TieredStopAtLevel"), options);
+    }
+}
