@@ -38,6 +38,12 @@ build() {
     fi
 }
 
+# Sets $benchmark to etcd's benchmark program, and builds it if necessary.
+etcd_benchmark() {
+    [ -n "${ETCD_BENCHMARK:-}" ] || tests/interop/etcd/go/build.sh benchmark
+    benchmark=${ETCD_BENCHMARK:-${EXAMINER_DIR:-tests/interop/etcd/target/examiners}/go/benchmark}
+}
+
 # Makes the directory $data. On exit it is deleted, and the processes in $pids are stopped.
 scratch() {
     mkdir -p "${BENCH_DIR:=tests/bench/target/data}"

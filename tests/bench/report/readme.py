@@ -15,13 +15,23 @@ ROWS = [
 ]
 
 
+def origin(text):
+    """The command and the machine of a section."""
+    return re.search(r"<sub>(`.*?`).*, (\d+ cores of .*)\.</sub>", text).groups()
+
+
 def write():
-    rows, machines = [], set()
+    text = page.read(PAGE, "light")
+    peer = re.search(r"\| (etcd \S+) \|", text)[1]
+    ours, theirs = re.search(r"^\| put, 16 clients \| (.*?) \| (.*?) \|", text, re.MULTILINE).groups()
+    command, machine = origin(text)
+    workload = "Three new members over etcd's API, 16 clients, 256-byte values"
+    rows, machines = [[workload, command, ours, f"{peer}: {theirs}"]], {machine}
     for name, load, workload in ROWS:
         text = page.read(PAGE, name)
         rates = rf"^\| {re.escape(load)} \| Concord \| (.*?/s).*\n\|  \| (etcd \S+) \| (.*?/s)"
         ours, peer, theirs = re.findall(rates, text, re.MULTILINE)[-1]
-        command, machine = re.search(r"<sub>(`.*?`).*, (\d+ cores of .*)\.</sub>", text).groups()
+        command, machine = origin(text)
         clients = re.search(r"^([\d ]+) clients\.", text, re.MULTILINE)
         rows.append([workload.format(clients=clients and clients[1]), command, ours, f"{peer}: {theirs}"])
         machines.add(machine)

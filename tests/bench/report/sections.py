@@ -2,6 +2,7 @@
 import collections
 import json
 import math
+import statistics
 
 from environment import etcd as etcd_version, jar
 from page import count, micros, millis, plot, rate, ratio, table
@@ -70,6 +71,38 @@ def http(run):
 @section("curl", "etcd", image=True)
 def grpc(run):
     return served(run, "grpc", 10, {"echo": f"echo, grpc-java {jar('grpc-api')}"})
+
+
+@section("etcd", "go", image=True)
+def light(run):
+    closed, opened = (run("light", mode, run.rounds) for mode in ("closed", "open"))
+    figures = {"put/1": "put, 1 client", "put/16": "put, 16 clients", "put/100": "put, 100 clients",
+               "get/1": "linearizable get, 1 client", "get/16": "linearizable get, 16 clients"}
+    figures = [(load, label, "rate", rate) for load, label in figures.items()] + [
+        ("idle", "idle, three members, % of a core", "percent", "{:.1f}".format),
+        ("memory", "resident memory of the largest member", "mb", "{:.0f} MB".format)]
+    rows = []
+    for load, label, field, text in figures:
+        ours, theirs = (closed.values(field, load=load, target=target) for target in ("concord", "etcd"))
+        ratios = [one / other for one, other in zip(ours, theirs)]
+        rows.append([label, text(statistics.median(ours)), text(statistics.median(theirs)),
+                     ratio(statistics.median(ratios)), f"{min(ratios):.2f} to {max(ratios):.2f}"])
+    latencies = [[f"{count(puts)} puts a second", place,
+                  *(micros(opened.median(field, load=f"{puts}/{delay}", target=target))
+                    for field in ("p50us", "p99us") for target in ("concord", "etcd"))]
+                 for delay, place in {"0ms": "none", "2ms": "2 ms"}.items() for puts in (100, 1000)]
+    return "\n\n".join([
+        table(["Load", "Concord", etcd_version(), "Ratio", "Ratio in the rounds"], rows),
+        table(["Fixed rate", "Delay", "Concord's p50", "etcd's p50", "Concord's p99", "etcd's p99"], latencies, labels=2),
+        f"{rounds(run)}, each on new clusters."])
+
+
+@section(image=True)
+def application(run):
+    out = run("light", "embedded", run.rounds)
+    rows = [["a lock is taken and released", rate(out.median("rate"))],
+            ["idle, one member, % of a core", f"{out.median('percent'):.1f}"]]
+    return f"{table(['Measure', 'Result'], rows)}\n\n{rounds(run)}, and of the three applications."
 
 
 @section("curl", "etcd", "go", image=True)
