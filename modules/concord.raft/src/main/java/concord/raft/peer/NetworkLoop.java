@@ -3,7 +3,9 @@ package concord.raft.peer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -24,6 +26,15 @@ public final class NetworkLoop implements Executor, AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
 
     private final EventLoopGroup group;
+    private final ThreadPoolExecutor helpers =
+            new ThreadPoolExecutor(
+                    0,
+                    Integer.MAX_VALUE,
+                    1,
+                    TimeUnit.SECONDS,
+                    new SynchronousQueue<>(),
+                    Thread.ofPlatform().daemon().name("concord-peer").factory(),
+                    new ThreadPoolExecutor.DiscardPolicy());
 
     NetworkLoop() {
         ThreadFactory thread = new DefaultThreadFactory("concord-net", true);
@@ -31,6 +42,11 @@ public final class NetworkLoop implements Executor, AutoCloseable {
                 Epoll.isAvailable()
                         ? new EpollEventLoopGroup(1, thread)
                         : new NioEventLoopGroup(1, thread);
+    }
+
+    /// The threads for requests that may block.
+    public Executor helpers() {
+        return helpers;
     }
 
     /// Makes a server use this thread.
@@ -66,9 +82,16 @@ public final class NetworkLoop implements Executor, AutoCloseable {
         }
     }
 
-    /// Runs the queued tasks and ends the thread.
+    /// Runs the queued tasks and ends the thread. The helpers end first, since they reply through
+    /// it.
     @Override
     public void close() {
+        helpers.shutdown();
+        try {
+            helpers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }

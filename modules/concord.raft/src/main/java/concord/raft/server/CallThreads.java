@@ -2,11 +2,9 @@ package concord.raft.server;
 
 import concord.raft.net.AppendReceiver;
 import concord.raft.net.SerializingInterceptor;
+import concord.raft.peer.NetworkLoop;
 import concord.raft.peer.PeerService;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -14,26 +12,22 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 
 /// Chooses the thread for each message from another member. Appends, forwarded entries and
-/// questions stay on the `NetworkLoop` while nothing can make them wait. All else may block.
+/// questions stay on the [NetworkLoop] while nothing can make them wait. All else may block.
 ///
 /// gRPC passes on one task of a call at a time, so its messages keep their order.
 final class CallThreads implements ServerCallExecutorSupplier {
 
-    /// Its threads end after a second without work, so it needs no closing.
-    private final Executor pool =
-            new ThreadPoolExecutor(
-                    0,
-                    Integer.MAX_VALUE,
-                    1,
-                    TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
-                    Thread.ofPlatform().daemon().name("concord-peer").factory());
-
+    private final Executor pool;
     private final PeerService service;
     private final AppendReceiver appends;
     private final SerializingInterceptor serializing;
 
-    CallThreads(PeerService service, AppendReceiver appends, SerializingInterceptor serializing) {
+    CallThreads(
+            NetworkLoop loop,
+            PeerService service,
+            AppendReceiver appends,
+            SerializingInterceptor serializing) {
+        this.pool = loop.helpers();
         this.service = service;
         this.appends = appends;
         this.serializing = serializing;

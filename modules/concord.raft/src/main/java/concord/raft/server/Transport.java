@@ -39,7 +39,9 @@ public record Transport(RaftProperties properties, Parameters parameters) {
                     SerializingInterceptor serializing = new SerializingInterceptor();
                     parts.links().loop().serve(builder);
                     builder.directExecutor();
-                    builder.callExecutor(new CallThreads(service, parts.receiver(), serializing));
+                    builder.callExecutor(
+                            new CallThreads(
+                                    parts.links().loop(), service, parts.receiver(), serializing));
                     builder.addService(service.definition());
                     builder.intercept(parts.receiver()); // the first is closest to Ratis
                     builder.intercept(serializing);
