@@ -44,6 +44,9 @@ final class Appender extends LogAppenderBase {
 
     private static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /// Longer than the members of a cluster need to stop one after another.
+    private static final long WARN_AFTER_MILLIS = 5_000;
+
     private final Links links;
     private final NetworkLoop loop;
     private final Addresses addresses;
@@ -66,6 +69,7 @@ final class Appender extends LogAppenderBase {
     private boolean isProbing;
 
     private boolean isCatchingUp;
+    private boolean hasWarned;
     private long heardNanos = System.nanoTime();
 
     /// The commit index in the last notice, and in the last request of any kind.
@@ -271,6 +275,7 @@ final class Appender extends LogAppenderBase {
                 return;
             }
             checkConnections(System.nanoTime());
+            reportSilence();
             if (getHeartbeatWaitTimeMs() <= 0) {
                 sendHeartbeat();
             }
@@ -304,6 +309,21 @@ final class Appender extends LogAppenderBase {
             heardNanos = now;
             closeHeartbeats();
             links.control(to).renew();
+        }
+    }
+
+    private void reportSilence() {
+        boolean isSilent =
+                getFollower().getLastRpcResponseTime().elapsedTimeMs() > WARN_AFTER_MILLIS;
+        if (isSilent != hasWarned) {
+            hasWarned = isSilent;
+            LOG.log(
+                    isSilent ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                    isSilent
+                            ? "Member {0} at {1} does not answer the leader: check that it runs and is reachable."
+                            : "Member {0} at {1} answers the leader again.",
+                    getFollowerId(),
+                    address);
         }
     }
 

@@ -53,9 +53,13 @@ class SnapshotTransferTest {
                 store.compact(store.put("last", Value.of(1)).revision());
                 return isPurged(cluster.directory(cluster.awaitLeader().status().node()));
             });
+            List<String> before = List.copyOf(lines);
             lines.clear();
             Durable.await(() -> with("A heartbeat to " + down, lines).size() >= 3);
             assertEquals(List.of(), with("snapshot was not acknowledged", lines));
+
+            lines.addAll(before);
+            Durable.await(() -> !with(cluster.address(down) + " does not answer", lines).isEmpty());
 
             Store back = cluster.restart(down).store().timeout(Duration.ofSeconds(20));
             assertTrue(back.reading(Consistency.STRONG).get("missed").isPresent());
