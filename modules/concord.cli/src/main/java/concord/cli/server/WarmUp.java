@@ -55,8 +55,8 @@ final class WarmUp {
 
     private static void run(Concord member, List<EndpointProvider> endpoints) {
         try {
-            member.warmUp(ROUNDS);
             callScratch(member.settings(), endpoints, CALLS);
+            member.warmUp(ROUNDS); // last, because it needs a leader
         } catch (IOException | ConcordException e) {
             System.getLogger("concord")
                     .log(System.Logger.Level.DEBUG, "the warm-up has ended early", e);
