@@ -75,7 +75,8 @@ def grpc(run):
 
 @section("etcd", "go", image=True)
 def light(run):
-    closed, opened = (run("light", mode, run.rounds) for mode in ("closed", "open"))
+    few = min(run.rounds, 3)
+    closed, opened = run("light", "closed", run.rounds), run("light", "open", few)
     figures = {"put/1": "put, 1 client", "put/16": "put, 16 clients", "put/100": "put, 100 clients",
                "get/1": "linearizable get, 1 client", "get/16": "linearizable get, 16 clients"}
     figures = [(load, label, "rate", rate) for load, label in figures.items()] + [
@@ -94,15 +95,16 @@ def light(run):
     return "\n\n".join([
         table(["Load", "Concord", etcd_version(), "Ratio", "Ratio in the rounds"], rows),
         table(["Fixed rate", "Delay", "Concord's p50", "etcd's p50", "Concord's p99", "etcd's p99"], latencies, labels=2),
-        f"{rounds(run)}, each on new clusters."])
+        f"{rounds(run)} ({few} at a fixed rate), each on new clusters."])
 
 
 @section(image=True)
 def application(run):
-    out = run("light", "embedded", run.rounds)
+    few = min(run.rounds, 3)
+    out = run("light", "embedded", few)
     rows = [["a lock is taken and released", rate(out.median("rate"))],
             ["idle, one member, % of a core", f"{out.median('percent'):.1f}"]]
-    return f"{table(['Measure', 'Result'], rows)}\n\n{rounds(run)}, and of the three applications."
+    return f"{table(['Measure', 'Result'], rows)}\n\nMedians of the three applications in {few} rounds."
 
 
 @section("curl", "etcd", "go", image=True)

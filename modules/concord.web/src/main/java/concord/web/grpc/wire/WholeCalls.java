@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The unary calls of a connection whose headers and message arrived together, which is how clients
-/// send short ones. They start at once, without a stream of Helidon's, which would cost a third of
-/// the call (ADR 18). This class does for them what that stream would: flow control and resets.
+/// send short ones. They start at once, without a stream of Helidon's, which would cost a quarter
+/// of the call (ADR 18). This class does for them what that stream would: flow control and resets.
 final class WholeCalls {
 
     /// Further calls go to Helidon, which enforces the limit on streams.
