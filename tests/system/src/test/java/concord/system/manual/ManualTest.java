@@ -111,12 +111,17 @@ class ManualTest {
                 (_, row) -> sections.stream().anyMatch(section -> reports(section, row)));
     }
 
-    /// Whether a section was measured by a row's command, and has its two rates below each other.
+    /// Whether a section was measured by a row's command, and has its two rates below or beside
+    /// each other.
     private static boolean reports(String section, MatchResult row) {
         String ours = Pattern.quote("| Concord | " + row.group(2) + " ");
         String theirs = Pattern.quote("|  | " + row.group(3).replace(": ", " | ") + " ");
+        String[] peer = row.group(3).split(": ", 2);
+        boolean isBeside =
+                section.contains("| Concord | " + peer[0] + " |")
+                        && section.contains("| " + row.group(2) + " | " + peer[1] + " |");
         return section.contains("<sub>" + row.group(1))
-                && Pattern.compile(ours + ".*\n" + theirs).matcher(section).find();
+                && (isBeside || Pattern.compile(ours + ".*\n" + theirs).matcher(section).find());
     }
 
     /// Fails if any match is wrong, or if there are no matches to check.
