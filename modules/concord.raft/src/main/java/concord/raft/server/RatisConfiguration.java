@@ -96,8 +96,6 @@ public final class RatisConfiguration {
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
         log(properties, entryMaxBytes(settings));
         snapshots(properties);
-        // Exactly-once belongs in the replicated state; Ratis' cache is memory only.
-        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
         // Keeps running after a laptop sleeps or the process is suspended.
         RaftServerConfigKeys.setCloseThreshold(properties, DAY);
         return properties;
