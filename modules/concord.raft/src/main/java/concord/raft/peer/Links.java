@@ -96,7 +96,7 @@ public final class Links implements AutoCloseable {
     /// Identifies the stream on which a member answers [#askQuickly]. While it stays the same, so
     /// does that member's process.
     ///
-    /// @return 0 if there is none, as with a member of 0.1.0
+    /// @return 0 without such a stream, which a member of 0.1.0 lacks
     public long session(Endpoint with) {
         return link(with).questions.session();
     }
