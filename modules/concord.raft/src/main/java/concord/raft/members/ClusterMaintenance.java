@@ -6,6 +6,7 @@ import concord.raft.form.Introduction;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,7 +198,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                                 .whenComplete((isMember, failure) -> {
                                     asked.remove(peer.id());
                                     if (failure != null) {
-                                        silent(peer, reason(failure));
+                                        silent(peer, PeerService.reason(failure));
                                     } else if (!isMember) {
                                         silent(peer, "a different member answers at that address");
                                     } else {
@@ -247,11 +248,6 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                 .sorted()
                 .flatMap(id -> Stream.ofNullable(reports.get(id)))
                 .toList();
-    }
-
-    private static String reason(Throwable failure) {
-        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        return String.valueOf(cause.getMessage());
     }
 
     private void silent(Peer peer, String why) {

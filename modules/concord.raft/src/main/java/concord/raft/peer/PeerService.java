@@ -87,7 +87,8 @@ public final class PeerService {
         return Status.UNAVAILABLE.withDescription(reason(failure)).asRuntimeException();
     }
 
-    static String reason(Throwable failure) {
+    /// The message of a failure, without the wrapper that a future adds.
+    public static String reason(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()

@@ -7,6 +7,7 @@ import concord.raft.peer.Leadership;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -175,10 +176,9 @@ public final class ReadBarrier implements AutoCloseable {
     }
 
     private static ConcordException unavailable(Throwable failure) {
-        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return new ConcordException.Unavailable(
                 "no leader could confirm the read index ("
-                        + cause.getMessage()
+                        + PeerService.reason(failure)
                         + "); nothing was read",
                 failure);
     }
