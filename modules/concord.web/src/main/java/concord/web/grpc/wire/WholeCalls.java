@@ -139,6 +139,7 @@ final class WholeCalls {
         private final CallHead head;
         private final byte[] data;
         private final FlowControl.Outbound connection;
+        private final SendWindow shared;
 
         /// What the client has granted beyond the initial window, less what was sent.
         private final AtomicLong balance = new AtomicLong();
@@ -151,6 +152,7 @@ final class WholeCalls {
             this.head = head;
             this.data = data;
             this.connection = connection;
+            this.shared = SendWindow.of(connection);
         }
 
         @Override
@@ -203,14 +205,13 @@ final class WholeCalls {
                 // The ended call's own window must not be the limit.
                 connection.incrementStreamWindowSize(Integer.MAX_VALUE);
             }
-            int shared = Math.min(connection.getRemainingWindowSize(), connection.maxFrameSize());
-            return Math.clamp(initialWindow + balance.get(), 0, shared);
+            return Math.clamp(initialWindow + balance.get(), 0, shared.room());
         }
 
         @Override
         public void use(int bytes) {
             balance.addAndGet(-bytes);
-            connection.decrementWindowSize(bytes);
+            shared.use(bytes);
         }
     }
 }
