@@ -25,8 +25,8 @@ final class WarmUp {
     /// The system property with which the launcher asks for it.
     static final String PROPERTY = "concord.warm-up";
 
-    private static final int ROUNDS = 300;
-    private static final int CALLS = 400;
+    private static final int ROUNDS = 800;
+    private static final int CALLS = 800;
 
     private static final Map<String, String> SCRATCH =
             Map.of(
@@ -36,10 +36,7 @@ final class WarmUp {
                     "console.enabled", "false",
                     "limits.store-max-bytes", "4MiB");
 
-    /// In both protocols, the key is field 1 of a request, and the value field 2.
-    private static final byte[] GET = field(1, "warm".getBytes(StandardCharsets.US_ASCII));
-
-    private static final byte[] VALUE = new byte[100];
+    private static final byte[] VALUE = new byte[200];
 
     private WarmUp() {}
 
@@ -88,20 +85,24 @@ final class WarmUp {
         return provider.settings().stream().anyMatch(it -> it.name().equals("etcd.port"));
     }
 
+    /// In both protocols, the key is field 1 of a request, and the value field 2.
     private static void call(PlainGrpc client, boolean isEtcd, int calls) throws IOException {
         byte[] value = field(2, isEtcd ? VALUE : field(2, VALUE));
-        byte[] put = ByteBuffer.allocate(GET.length + value.length).put(GET).put(value).array();
         for (int call = 0; call < calls; call++) {
+            // Keys are first created and then overwritten.
+            byte[] get = field(1, ("warm/" + call / 2).getBytes(StandardCharsets.US_ASCII));
+            byte[] put = ByteBuffer.allocate(get.length + value.length).put(get).put(value).array();
             client.call(isEtcd ? "/etcdserverpb.KV/Put" : "/concord.v1.Kv/Put", put);
-            client.call(isEtcd ? "/etcdserverpb.KV/Range" : "/concord.v1.Kv/Get", GET);
+            client.call(isEtcd ? "/etcdserverpb.KV/Range" : "/concord.v1.Kv/Get", get);
         }
     }
 
-    /// Encodes a protobuf field of fewer than 128 bytes.
+    /// Encodes a protobuf field of fewer than 16 KiB. Its length always takes two bytes.
     private static byte[] field(int number, byte[] content) {
-        return ByteBuffer.allocate(2 + content.length)
+        return ByteBuffer.allocate(3 + content.length)
                 .put((byte) (number << 3 | 2))
-                .put((byte) content.length)
+                .put((byte) (content.length | 0x80))
+                .put((byte) (content.length >> 7))
                 .put(content)
                 .array();
     }

@@ -161,14 +161,15 @@ final class Appender extends LogAppenderBase {
             if (next >= getRaftLog().getNextIndex()) {
                 return;
             }
-            if (!OpenSegment.has(getRaftLog(), next)
-                    || getLeaderState().isFollowerBootstrapping(getFollower())
-                    || getPrevious(next) == null) {
+            TermIndex previous = getPrevious(next);
+            if (previous == null
+                    || !OpenSegment.has(getRaftLog(), next)
+                    || getLeaderState().isFollowerBootstrapping(getFollower())) {
                 Endpoint to = address();
                 isCatchingUp = true;
                 slowWork.add(() -> catchUp(next, to));
             } else {
-                send(Excerpt.read(this, next));
+                send(Excerpt.read(getRaftLog(), previous, next));
             }
         }
     }
@@ -179,7 +180,7 @@ final class Appender extends LogAppenderBase {
         try {
             SnapshotInfo snapshot = shouldInstallSnapshot();
             if (snapshot == null) {
-                Excerpt excerpt = Excerpt.read(this, next);
+                Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next);
                 then = () -> sendUnlessRewound(excerpt);
             } else {
                 SnapshotSender.send(this, snapshot, links.bulk(to));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,7 @@ record Excerpt(@Nullable TermIndex previous, List<LogEntryProto> entries, long b
     /// values accepts the request if it accepts each entry.
     ///
     /// @throws IOException if the log does not have that index
-    static Excerpt read(LogAppender leader, long first) throws IOException {
-        RaftLog log = leader.getRaftLog();
-        TermIndex previous = leader.getPrevious(first);
+    static Excerpt read(RaftLog log, @Nullable TermIndex previous, long first) throws IOException {
         long end = Math.min(log.getNextIndex(), first + MAX_ENTRIES);
         List<LogEntryProto> entries = new ArrayList<>();
         long bytes = 0;
