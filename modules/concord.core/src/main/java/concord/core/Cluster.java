@@ -13,8 +13,11 @@ import java.util.TreeSet;
 /// a new member has to catch up first.
 public interface Cluster {
 
-    /// The maximum number of members in a cluster.
+    /// The maximum number of members that vote.
     int MAX_MEMBERS = 7;
+
+    /// The maximum number of members with `cluster.autopilot`, those without a vote included.
+    int MAX_INSTANCES = 50;
 
     /// The identity that all members of a cluster share.
     ///

@@ -119,7 +119,7 @@ public final class Concord implements AutoCloseable {
             Settings settings, List<Observer> observers, Surroundings surroundings) {
         EngineProvider provider = durableEngine();
         return open(
-                settings,
+                provider.complete(settings),
                 observers,
                 surroundings,
                 Optional.of(settings.get(Settings.DATA_DIR)),
@@ -151,9 +151,14 @@ public final class Concord implements AutoCloseable {
     /// @throws ConcordException.OpenFailed if the data cannot be used
     public static Recovery recover(Settings settings, Set<String> lost) {
         StoreMachine machine = new StoreMachine();
+        EngineProvider provider = durableEngine();
         EngineProvider.Recovered recovered =
-                durableEngine()
-                        .recover(settings, lost, machine, new LogObserver(), Surroundings.REAL);
+                provider.recover(
+                        provider.complete(settings),
+                        lost,
+                        machine,
+                        new LogObserver(),
+                        Surroundings.REAL);
         StoreMachine.Counts counts = machine.counts();
         return new Recovery(
                 recovered.oldCluster(),
@@ -271,7 +276,8 @@ public final class Concord implements AutoCloseable {
         return member.compression();
     }
 
-    /// The settings it was opened with.
+    /// The settings it was opened with. With `cluster.autopilot`, they include the name and address
+    /// that the member has chosen.
     public Settings settings() {
         return settings;
     }
@@ -295,6 +301,11 @@ public final class Concord implements AutoCloseable {
     /// other member is contacted.
     public List<PeerReport> peerReports() {
         return member.peerReports();
+    }
+
+    /// Who votes, and how many voters may still fail. No other member is contacted.
+    public Quorum quorum() {
+        return member.quorum();
     }
 
     /// The store's memory and its limit.

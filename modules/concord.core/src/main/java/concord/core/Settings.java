@@ -34,7 +34,8 @@ public final class Settings {
                     "n1",
                     Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}"),
                     "1 to 63 letters, digits, '_', '.' or '-', beginning with a letter or digit",
-                    "The member's name, unique in its cluster and never changed.");
+                    "The member's name, unique in its cluster and never changed. With"
+                            + " cluster.autopilot it defaults to the host's, and gets a random suffix.");
 
     /// `cluster.name`: which cluster the data belongs to.
     public static final Setting<String> CLUSTER_NAME =
@@ -299,6 +300,11 @@ public final class Settings {
         @SuppressWarnings("unchecked") // the builder and parse() store only a T under this name
         @Nullable T value = (T) values.get(setting.name());
         return value == null ? setting.defaultValue() : value;
+    }
+
+    /// Returns whether a setting was given a value, even its default.
+    public boolean isSet(Setting<?> setting) {
+        return values.containsKey(setting.name());
     }
 
     /// Returns the effective backup directory.

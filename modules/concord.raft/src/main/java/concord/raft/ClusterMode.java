@@ -3,6 +3,7 @@ package concord.raft;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Quorum;
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
 import concord.raft.commit.Router;
@@ -16,6 +17,7 @@ import concord.raft.disk.StoredMembership;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Formation;
 import concord.raft.form.Introduction;
+import concord.raft.form.Waiting;
 import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterMaintenance;
 import concord.raft.members.ClusterView;
@@ -32,7 +34,11 @@ import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
+import concord.raft.pilot.Autopilot;
+import concord.raft.pilot.Decisions;
+import concord.raft.pilot.Enrolment;
 import concord.raft.read.ReadBarrier;
+import concord.raft.server.Lineup;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.server.Transport;
@@ -62,8 +68,13 @@ final class ClusterMode extends RatisMode implements ClusterView {
     /// first to restart.
     private static final long READY_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /// A join that takes longer is reported.
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long PAUSE_MILLIS = 10;
 
+    private final Settings settings;
+    private final boolean hasAutopilot;
     private final Components member;
     private final Peer self;
     private final String name;
@@ -83,6 +94,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Addresses addresses = new Addresses();
     private final Removal removal;
     private final RemovalDetector removalDetector;
+    private final Waiting waiting;
+    private final Decisions decisions = new Decisions();
+    private volatile @Nullable Autopilot autopilot;
+    private volatile @Nullable Enrolment enrolment;
     private volatile Roster roster = Roster.of("", null, addresses);
     private volatile @Nullable ClusterId id;
     private volatile String idText = "";
@@ -95,6 +110,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
             Components member)
             throws IOException {
         super(member.clock());
+        this.settings = settings;
+        this.hasAutopilot = settings.get(RaftSettings.AUTOPILOT);
+        this.waiting = new Waiting(settings.get(RaftSettings.OPEN_TIMEOUT));
         this.member = member;
         this.directory = directory;
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
@@ -117,9 +135,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         this::idText,
                         tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
                         Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
-        this.formation =
-                new Formation(
-                        self, name, expected, network.isStatic(), discovery, links, directory);
+        var rules =
+                new Formation.Rules(
+                        name, expected, network.isStatic() && !hasAutopilot, hasAutopilot);
+        this.formation = new Formation(self, rules, waiting, discovery, links, directory);
         this.removal = new Removal(self.id());
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
@@ -138,7 +157,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                                 this, self.id(), name, formation, followers,
                                                 member)),
                                 new GrpcTransport.Parts(
-                                        links, addresses, followers, new AppendReceiver()),
+                                        links,
+                                        addresses,
+                                        followers,
+                                        new AppendReceiver(),
+                                        hasAutopilot),
                                 surroundings.wire(),
                                 tls));
         this.leadershipTransfer = new LeadershipTransfer(self.id(), raft, followers, silence);
@@ -160,7 +183,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 new RemovalDetector(
                         new RemovalEvidence(this, removal, member.applied(), links, silence)
                                 ::isRemoved,
-                        () -> isLeftAlone() || maintenance.isWithoutLeader(),
+                        maintenance::isWithoutLeader,
                         () -> removal.failure(name));
     }
 
@@ -215,22 +238,26 @@ final class ClusterMode extends RatisMode implements ClusterView {
         assert directory.cluster().equals(Optional.of(joined))
                 : "a member votes only in a cluster whose id it has on disk (dissertation, §3.8)";
         raft.join(joined, members);
-        cluster =
-                new RaftCluster(
+        Membership membership =
+                new Membership(
                         self.id(),
-                        new Membership(
-                                self.id(),
-                                name,
-                                joined,
-                                this,
-                                links,
-                                leadershipTransfer,
-                                member.check(),
-                                member.common(),
-                                member.observer()),
-                        links,
+                        name,
+                        joined,
                         this,
-                        maintenance);
+                        links,
+                        leadershipTransfer,
+                        member.check(),
+                        member.common(),
+                        member.observer(),
+                        hasAutopilot);
+        if (hasAutopilot) {
+            Autopilot pilot =
+                    new Autopilot(settings, this, membership, leadershipTransfer, maintenance);
+            Duration silence = RatisConfiguration.electionTimeoutMax(settings);
+            enrolment = new Enrolment(self, this, pilot, links, discovery, silence);
+            autopilot = pilot;
+        }
+        cluster = new RaftCluster(self.id(), membership, links, this, maintenance);
         identify(joined);
     }
 
@@ -251,15 +278,26 @@ final class ClusterMode extends RatisMode implements ClusterView {
         return maintenance.learnTime();
     }
 
+    /// A member that the autopilot has yet to admit waits until it has caught up.
     @Override
     public void awaitReady(Supplier<@Nullable String> stopped) {
-        long end = System.nanoTime() + READY_LIMIT_NANOS;
-        while (stopped.get() == null && System.nanoTime() < end) {
+        boolean isJoining = hasAutopilot && formation.founders(idText).isEmpty() && !isMember();
+        long begun = System.nanoTime();
+        CompletableFuture<Void> passed = null;
+        while (stopped.get() == null
+                && (isJoining || System.nanoTime() - begun < READY_LIMIT_NANOS)) {
+            if (isJoining && System.nanoTime() - begun > QUIET_NANOS) {
+                waiting.say(joinProgress());
+                waiting.requireTime();
+            }
             try {
-                barrier.pass(Consistency.LEADER).get(50, TimeUnit.MILLISECONDS);
+                if (passed == null || passed.isCompletedExceptionally()) {
+                    passed = barrier.pass(Consistency.LEADER);
+                }
+                passed.get(50, TimeUnit.MILLISECONDS);
                 // This member may be elected at any moment, and then needs the log time.
                 otherLeader().map(maintenance::askClock).ifPresent(CompletableFuture::join);
-                if (announcer.isKnown()) {
+                if (announcer.isKnown() && (!isJoining || isMember())) {
                     learnCapabilities();
                     return;
                 }
@@ -283,6 +321,21 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 self.id());
     }
 
+    private String joinProgress() {
+        return "Waiting to join cluster "
+                + name
+                + ": "
+                + refusal()
+                        .orElse(
+                                raft.term() > 0
+                                        ? "this member is catching up."
+                                        : "no leader has contacted " + self + " yet.");
+    }
+
+    private Optional<String> refusal() {
+        return Optional.ofNullable(enrolment).flatMap(Enrolment::refusal);
+    }
+
     /// Collects the missing reports, so that the first write can already use the newest format.
     private void learnCapabilities() {
         noteMembers();
@@ -291,18 +344,33 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void maintain() {
-        raft.abstainWhileLeaving();
         noteMembers();
         router.watch();
         maintenance.tick();
         announcer.tick();
+        autopilot().ifPresent(Autopilot::tick);
+        Optional.ofNullable(enrolment).ifPresent(Enrolment::tick);
+    }
+
+    Optional<Autopilot> autopilot() {
+        return Optional.ofNullable(autopilot);
+    }
+
+    /// Adds what depends on this member's settings and its leader.
+    Introduction described(Introduction plain) {
+        Introduction own = plain.with(member.common().own());
+        return hasAutopilot ? own.withAutopilot(noLeaderReason().orElse("")) : own;
+    }
+
+    @Override
+    public boolean isMember() {
+        return roster().names().contains(self.id());
     }
 
     /// Updates the member set, unless this member is still joining and not in the configuration.
     private void noteMembers() {
-        List<String> all = roster().names();
-        if (all.contains(self.id())) {
-            member.common().members(all);
+        if (isMember()) {
+            member.common().members(roster().names());
         }
     }
 
@@ -334,7 +402,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public Optional<Peer> otherLeader() {
-        return heardLeader().filter(leader -> maintenance.silence(leader).isEmpty());
+        return heardLeader().filter(leader -> maintenance.silence(leader.id()).isEmpty());
     }
 
     @Override
@@ -345,11 +413,35 @@ final class ClusterMode extends RatisMode implements ClusterView {
         Optional<Peer> leader = heardLeader();
         return leader.isEmpty()
                 ? Optional.of(
-                        announcer.problem().map(why -> NO_LEADER + ": " + why).orElse(NO_LEADER))
+                        refusal()
+                                .or(announcer::problem)
+                                .or(this::lostMajority)
+                                .map(why -> NO_LEADER + ": " + why)
+                                .orElse(NO_LEADER))
                 : maintenance
-                        .silence(leader.get())
+                        .silence(leader.get().id())
                         .map(why ->
                                 "this member cannot reach the leader " + leader.get() + ": " + why);
+    }
+
+    private Optional<String> lostMajority() {
+        return quorum().filter(it -> it.tolerance() < 0)
+                .map(it ->
+                        "the majority is lost, as "
+                                + String.join(", ", it.missingVoters())
+                                + " of the "
+                                + it.voters().size()
+                                + " voters cannot be reached. Start or reconnect them; if their"
+                                + " data is gone for good, use concord cluster recover or a backup");
+    }
+
+    @Override
+    public Optional<Quorum> quorum() {
+        return Optional.of(
+                roster().quorum(
+                                other -> maintenance.silence(other).isPresent(),
+                                hasAutopilot,
+                                decisions.latest()));
     }
 
     @Override
@@ -383,7 +475,18 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void membersChanged(RaftConfiguration configuration) {
         noteApplied(configuration);
+        long index = configuration.getLogEntryIndex();
+        decisions.applied(
+                Lineup.of(configuration), !isReplayed(index) && !formation.precedesJoin(index));
+        if (hasAutopilot && raft.configuration().isPresent()) {
+            forgetDeparted(Lineup.names(Lineup.everyone(configuration)));
+        }
         super.membersChanged(configuration);
+    }
+
+    private void forgetDeparted(List<String> applied) {
+        links.retain(others().stream().map(Peer::address).toList());
+        addresses.retain(other -> applied.contains(other) || roster().names().contains(other));
     }
 
     /// A rebuilt member must not take its predecessor's removal for its own.
@@ -394,16 +497,15 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     /// Ratis closes a member that it knows was removed. A member that merely stops hearing from its
-    /// leader has to detect its removal itself.
+    /// leader has to detect its removal itself. With the autopilot, only the leader can tell a
+    /// removed member from one that may return.
     @Override
     public Optional<Throwable> failure() {
-        return removalDetector.tick(
-                raft.failure(), isLeftAlone() || maintenance.shouldAskWhyNoLeader());
-    }
-
-    /// The leader does not send a leaving member the second half of its removal.
-    private boolean isLeftAlone() {
-        return raft.isLeaving() && raft.leader().isEmpty();
+        Enrolment own = enrolment;
+        if (own != null) {
+            return own.isRemoved() ? Optional.of(removal.failure(name)) : raft.failure();
+        }
+        return removalDetector.tick(raft.failure(), maintenance.shouldAskWhyNoLeader());
     }
 
     private void checkStates() {
@@ -439,8 +541,16 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     @Override
-    public void leave() {
+    public void handOver() {
         leadershipTransfer.leave();
+    }
+
+    @Override
+    public void leave() {
+        Enrolment own = enrolment;
+        if (own != null && settings.get(RaftSettings.LEAVE_ON_STOP)) {
+            own.leave(() -> !isMember() || lostMajority().isPresent());
+        }
     }
 
     @Override

@@ -14,7 +14,9 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.Request;
+import concord.raft.pilot.Enrolment;
 import concord.raft.read.ReadBarrier;
+import concord.raft.server.Lineup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +69,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                                     + request.cluster()));
         }
         return switch (call) {
-            case HELLO -> done(introduction().with(member.common().own()).encoded());
+            case HELLO -> done(mode.described(introduction()).encoded());
             case FORM -> form(request);
             case TERM -> term(request);
             case CLOCK -> clock();
@@ -97,7 +99,7 @@ final class PeerRequestHandler implements PeerService.Handler {
         }
         Optional<RaftConfiguration> now = mode.raft().configuration();
         List<Peer> members =
-                now.map(RaftConfiguration::getAllPeers).orElse(List.of()).stream()
+                now.map(Lineup::everyone).orElse(List.of()).stream()
                         .flatMap(peer -> Peer.of(peer).stream())
                         .toList();
         return new Introduction(
@@ -187,7 +189,11 @@ final class PeerRequestHandler implements PeerService.Handler {
                         mode.entered()
                                 .orElseThrow(
                                         () -> new IllegalStateException(node + " is starting"));
-                answer.complete(cluster.answer(request));
+                answer.complete(
+                        mode.autopilot()
+                                .filter(it -> request.path("do").asText().equals(Enrolment.REQUEST))
+                                .map(it -> it.answer(from, request))
+                                .orElseGet(() -> cluster.answer(request)));
             } catch (RuntimeException e) {
                 answer.completeExceptionally(e);
             }

@@ -3,6 +3,7 @@ package concord.raft;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Quorum;
 import concord.core.Settings;
 import concord.core.spi.Engine;
 import concord.core.spi.Engine.EngineStatus;
@@ -263,14 +264,19 @@ final class RaftEngine implements Engine, LogListener {
         observer.on(new Event.Applied(index, commands, nanos));
     }
 
-    /// A local entry that was not admitted is either a duplicate or will be resent in order. The
-    /// exception is a session below an earlier one, caused by a clock that went back.
+    /// A local entry that was not admitted is either a duplicate or will be resent in order. There
+    /// are two exceptions: a session below an earlier one, caused by a clock that went back, and
+    /// one that was forgotten after its first entry, while a thousand other members came and went.
     @Override
     public void onNotAdmitted(Origin origin, Optional<Origin> last) {
-        if (committer.find(origin) != null
-                && last.isPresent()
-                && last.get().session() > origin.session()) {
+        if (committer.find(origin) == null) {
+            return;
+        }
+        if (last.isPresent() && last.get().session() > origin.session()) {
             mode.beginSession(last.get().session());
+        } else if (last.isEmpty()
+                && committer.find(new Origin(node, origin.session(), 1)) == null) {
+            mode.beginSession(origin.session());
         }
     }
 
@@ -417,6 +423,11 @@ final class RaftEngine implements Engine, LogListener {
     }
 
     @Override
+    public Optional<Quorum> quorum() {
+        return mode.quorum();
+    }
+
+    @Override
     public Cluster cluster() {
         return mode.cluster();
     }
@@ -439,8 +450,11 @@ final class RaftEngine implements Engine, LogListener {
         boolean wasServing = stopped.get() == null;
         committer.budget().end(why);
         if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
-            mode.leave();
+            mode.handOver();
             committer.budget().drain(DRAIN_LIMIT.toNanos());
+        }
+        if (wasServing) {
+            mode.leave();
         }
         // An interrupt may only end the wait above: writing from an interrupted thread closes the
         // channel, and a component left open would keep its files.

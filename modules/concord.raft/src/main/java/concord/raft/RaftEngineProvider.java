@@ -5,15 +5,18 @@ import concord.core.Setting;
 import concord.core.Settings;
 import concord.core.spi.Engine;
 import concord.core.spi.EngineProvider;
+import concord.core.spi.EngineProvider.Recovered;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
 import concord.raft.config.NetworkSettings;
+import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.form.Capabilities;
 import concord.raft.recovery.ClusterRecovery;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +36,20 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public Map<String, Integer> formats() {
         return Map.of("data directory", Integer.valueOf(DataDirectory.FORMAT));
+    }
+
+    @Override
+    public Settings complete(Settings settings) {
+        NetworkSettings.requireConsistent(settings);
+        if (!settings.get(RaftSettings.AUTOPILOT)) {
+            return settings;
+        }
+        Path root = settings.get(Settings.DATA_DIR);
+        try {
+            return OwnIdentity.complete(settings, DataDirectory.owner(root));
+        } catch (IOException | ConcordException e) {
+            throw openFailed("the data in " + root + " cannot be opened", e);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package concord.raft;
 
 import concord.core.Cluster;
 import concord.core.Consistency;
+import concord.core.Quorum;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Observer;
 import concord.raft.apply.LogClock;
@@ -118,5 +119,13 @@ interface RaftMode extends AutoCloseable {
     default void membersChanged(RaftConfiguration configuration) {}
 
     /// Transfers leadership, if held, before the member closes.
+    default void handOver() {}
+
+    /// Leaves the cluster, if the member is set to, once its writes are finished.
     default void leave() {}
+
+    /// This member's view of the voters.
+    default Optional<Quorum> quorum() {
+        return Optional.empty();
+    }
 }

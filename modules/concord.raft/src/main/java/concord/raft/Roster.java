@@ -1,14 +1,15 @@
 package concord.raft;
 
+import concord.core.Quorum;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Peer;
 import concord.raft.read.ReadBarrier;
-import java.util.Collection;
+import concord.raft.server.Lineup;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param configuration null before this member has one
 /// @param moves the version of the addresses
-/// @param names all members, this one included
+/// @param names all voters and learners, this one included
 /// @param others the other members whose address is known
 /// @param byName the same
 /// @param voters the voters of each half of the configuration
@@ -33,7 +34,7 @@ record Roster(
         if (configuration == null) {
             return new Roster(null, moves, List.of(), List.of(), Map.of(), List.of());
         }
-        List<String> names = names(configuration.getAllPeers());
+        List<String> names = Lineup.names(Lineup.everyone(configuration));
         List<Peer> others = others(self, names, addresses);
         return new Roster(
                 configuration,
@@ -43,17 +44,13 @@ record Roster(
                 others.stream().collect(Collectors.toMap(Peer::id, it -> it, (it, same) -> it)),
                 Stream.of(configuration.getCurrentPeers(), configuration.getPreviousPeers())
                         .filter(half -> !half.isEmpty())
-                        .map(Roster::names)
+                        .map(Lineup::names)
                         .map(half ->
                                 new ReadBarrier.Electorate(
                                         half.size(),
                                         others(self, half, addresses),
                                         half.contains(self)))
                         .toList());
-    }
-
-    private static List<String> names(Collection<RaftPeer> peers) {
-        return peers.stream().map(peer -> peer.getId().toString()).toList();
     }
 
     private static List<Peer> others(String self, List<String> names, Addresses addresses) {
@@ -67,6 +64,17 @@ record Roster(
     @SuppressWarnings("ReferenceEquality") // Ratis replaces a configuration, and never changes it
     boolean isOf(@Nullable RaftConfiguration now, Addresses addresses) {
         return now == configuration && addresses.version() == moves;
+    }
+
+    /// The view of the member that has this roster.
+    Quorum quorum(Predicate<String> isMissing, boolean autopilot, List<Quorum.Decision> decisions) {
+        Lineup now = configuration == null ? null : Lineup.of(configuration);
+        return new Quorum(
+                now == null ? List.of() : Lineup.names(now.voters()),
+                now == null ? List.of() : Lineup.names(now.learners()),
+                names.stream().filter(isMissing).toList(),
+                autopilot,
+                decisions);
     }
 
     List<ReadBarrier.Electorate> electorates() {

@@ -21,6 +21,7 @@ import concord.raft.members.SoloCluster;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
+import concord.raft.server.Lineup;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.solo.SoloWriter;
 import java.io.IOException;
@@ -156,10 +157,8 @@ final class SoloMode implements RaftMode {
                             + RepairAdvice.REBUILD);
         }
         requireNone(
-                stored.get().getAllPeers().stream()
-                        .map(peer -> peer.getId().toString())
+                Lineup.names(Lineup.everyone(stored.get())).stream()
                         .filter(peer -> !peer.equals(self.id()))
-                        .sorted()
                         .toList());
         return stored.get();
     }

@@ -4,6 +4,7 @@ import concord.core.CompressionStatistics;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Member;
+import concord.core.Quorum;
 import concord.core.Role;
 import concord.core.Settings;
 import concord.core.Status;
@@ -277,6 +278,11 @@ public final class LocalMember implements AutoCloseable {
         return engine.cluster() instanceof PeerReport.Source source
                 ? source.peerReports()
                 : List.of();
+    }
+
+    /// This member's view of the voters.
+    public Quorum quorum() {
+        return engine.quorum().orElseGet(() -> Quorum.alone(settings.get(Settings.NODE_ID)));
     }
 
     /// The store's memory and its limit.

@@ -2,6 +2,7 @@ package concord.core.spi;
 
 import concord.core.Cluster;
 import concord.core.Consistency;
+import concord.core.Quorum;
 import concord.core.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +75,11 @@ public interface Engine extends AutoCloseable {
 
     /// Returns the current status.
     EngineStatus status();
+
+    /// Returns this member's view of the voters; empty if it cannot have other members.
+    default Optional<Quorum> quorum() {
+        return Optional.empty();
+    }
 
     /// Returns the membership API.
     Cluster cluster();

@@ -18,6 +18,14 @@ public interface EngineProvider {
         return Map.of();
     }
 
+    /// Returns the settings with those that the engine chooses itself, such as the member's name.
+    /// Called once before [#open] or [#recover]. It changes nothing on disk.
+    ///
+    /// @throws concord.core.ConcordException.OpenFailed if it cannot choose one
+    default Settings complete(Settings settings) {
+        return settings;
+    }
+
     /// Opens the engine and restores an empty state machine to the last durable state.
     ///
     /// @param settings the member's settings

@@ -51,17 +51,35 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     public static NetworkSettings of(Settings settings) {
         String node = settings.get(Settings.NODE_ID);
-        String named = settings.get(RaftSettings.MEMBERS);
-        Optional<MemberList> members =
-                named.isEmpty() ? Optional.empty() : Optional.of(MemberList.parse(named));
+        Optional<MemberList> members = members(settings);
         String advertised = settings.get(RaftSettings.ADVERTISE);
         Peer self =
                 !advertised.isEmpty()
                         ? new Peer(node, Endpoint.parse(RaftSettings.ADVERTISE.name(), advertised))
-                        : members.isPresent()
+                        : members.isPresent() && !settings.get(RaftSettings.AUTOPILOT)
                                 ? members.get().self(node)
                                 : listening(settings, node);
         return new NetworkSettings(settings, members, self);
+    }
+
+    static Optional<MemberList> members(Settings settings) {
+        String named = settings.get(RaftSettings.MEMBERS);
+        return named.isEmpty() ? Optional.empty() : Optional.of(MemberList.parse(named));
+    }
+
+    /// Fails if the autopilot's settings contradict the others.
+    public static void requireConsistent(Settings settings) {
+        boolean isOn = settings.get(RaftSettings.AUTOPILOT);
+        if (isOn && isAlone(settings)) {
+            throw new ConcordException.OpenFailed(
+                    "cluster.autopilot is on, but this member cannot find others; set"
+                            + " cluster.discovery or cluster.members");
+        }
+        if (!isOn && settings.get(RaftSettings.LEAVE_ON_STOP)) {
+            throw new ConcordException.OpenFailed(
+                    "cluster.leave-on-stop is on, but nothing would add this member again; set"
+                            + " cluster.autopilot too");
+        }
     }
 
     /// The name of the setting that determines the advertised address.

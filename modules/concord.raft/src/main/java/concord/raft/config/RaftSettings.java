@@ -1,5 +1,6 @@
 package concord.raft.config;
 
+import concord.core.Cluster;
 import concord.core.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +114,52 @@ public final class RaftSettings {
                     "A member with an empty data.dir waits to be added to an existing"
                             + " cluster, and never forms a new one.");
 
+    /// `cluster.autopilot`: whether the cluster manages its own members.
+    public static final Setting<Boolean> AUTOPILOT =
+            Setting.flag(
+                    "cluster.autopilot",
+                    false,
+                    "The cluster admits new members, chooses its voters and replaces those that"
+                            + " are gone, without commands.");
+
+    /// `cluster.voters`: how many members the autopilot gives a vote.
+    public static final Setting<Integer> VOTERS =
+            Setting.number(
+                    "cluster.voters",
+                    3,
+                    1,
+                    Cluster.MAX_MEMBERS,
+                    "With cluster.autopilot: the number of members that vote. The others are"
+                            + " learners.");
+
+    /// `cluster.replace-after`: the autopilot's grace period.
+    public static final Setting<Duration> REPLACE_AFTER =
+            Setting.duration(
+                    "cluster.replace-after",
+                    Duration.ofSeconds(20),
+                    Duration.ofSeconds(1),
+                    Duration.ofDays(30),
+                    "With cluster.autopilot: how long a member may be silent before it is"
+                            + " replaced or forgotten.");
+
+    /// `cluster.leave-on-stop`: whether a member gives up its place when it closes.
+    public static final Setting<Boolean> LEAVE_ON_STOP =
+            Setting.flag(
+                    "cluster.leave-on-stop",
+                    false,
+                    "With cluster.autopilot: a member hands over its vote and leaves the cluster"
+                            + " when it stops. Set it if data.dir does not outlive the process.");
+
+    /// `cluster.open-timeout`: the limit of the wait for a cluster.
+    public static final Setting<Duration> OPEN_TIMEOUT =
+            Setting.duration(
+                    "cluster.open-timeout",
+                    Duration.ZERO,
+                    Duration.ZERO,
+                    Duration.ofDays(30),
+                    "How long a new member waits to form or join a cluster before its start"
+                            + " fails; 0s means no limit.");
+
     /// `cluster.check-interval`: how often members compare their states.
     public static final Setting<Duration> CHECK_INTERVAL =
             Setting.duration(
@@ -130,7 +177,8 @@ public final class RaftSettings {
                     "127.0.0.1",
                     Pattern.compile("\\S+"),
                     "a host name or IP address of this machine; 0.0.0.0 for all" + " interfaces",
-                    "The address on which the member listens for the other members.");
+                    "The address on which the member listens for the other members. With"
+                            + " cluster.autopilot it defaults to the machine's own.");
 
     /// `raft.port`: the listen port for other members.
     public static final Setting<Integer> PORT =
@@ -184,6 +232,11 @@ public final class RaftSettings {
                     SECRET,
                     BOOTSTRAP_EXPECT,
                     JOIN_ONLY,
+                    AUTOPILOT,
+                    VOTERS,
+                    REPLACE_AFTER,
+                    LEAVE_ON_STOP,
+                    OPEN_TIMEOUT,
                     CHECK_INTERVAL,
                     HOST,
                     PORT,

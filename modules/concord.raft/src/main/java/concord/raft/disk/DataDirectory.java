@@ -92,6 +92,11 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         return Files.exists(path.resolve("format"));
     }
 
+    /// The name of the member that has used a directory, if one has.
+    public static Optional<String> owner(Path path) throws IOException {
+        return isUsed(path) ? new FormatFile(path).get("node.id") : Optional.empty();
+    }
+
     private static void makeDirectory(Path root) throws IOException {
         for (Path path = root; path != null; path = path.getParent()) {
             if (Files.exists(path) && !Files.isDirectory(path)) {

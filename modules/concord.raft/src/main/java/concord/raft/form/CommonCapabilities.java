@@ -50,6 +50,7 @@ public final class CommonCapabilities {
     /// Sets the current members, including this one.
     public synchronized void members(Collection<String> ids) {
         if (members.size() != ids.size() || !members.containsAll(ids)) {
+            members.stream().filter(id -> !ids.contains(id)).forEach(heard::remove);
             members = Set.copyOf(ids);
             update();
         }

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Forms exactly one cluster from members that start independently, at any time and in any order.
@@ -40,12 +41,15 @@ import org.jspecify.annotations.Nullable;
 /// All initial members store the cluster id before it is used, so a known member without data must
 /// have lost it. Such a member is rejected: it must not vote without the entries that it
 /// acknowledged.
+///
+/// With `cluster.autopilot`, any number of members may start beside a cluster that they cannot
+/// reach. So every discovered address must answer and agree, also those that will join later. A
+/// member that has vanished from discovery is not waited for.
 public final class Formation {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     private static final long PAUSE_MILLIS = 200;
-    private static final long SAY_AGAIN_NANOS = 10_000_000_000L;
 
     /// Members usually start together, so the first polls follow each other quickly.
     private static final int QUICK_POLLS = 100;
@@ -73,10 +77,18 @@ public final class Formation {
     /// @param members the initial members; empty for a member added to an existing cluster
     public record Outcome(String cluster, List<Peer> members) {}
 
+    /// The settings that govern formation.
+    ///
+    /// @param name `cluster.name`
+    /// @param expected the number of members required to form a new cluster, or [#NEVER]
+    /// @param isStatic whether the operator listed all members explicitly
+    /// @param autopilot `cluster.autopilot`
+    public record Rules(String name, int expected, boolean isStatic, boolean autopilot) {}
+
     private final Peer self;
     private final String name;
-    private final int expected;
-    private final boolean isStatic;
+    private final Rules rules;
+    private final Waiting waiting;
     private final Discovery discovery;
     private final Links links;
     private final Disk disk;
@@ -87,24 +99,19 @@ public final class Formation {
     /// From a leader of an earlier release, which does not say [Agreement#joinedAt].
     private volatile @Nullable Agreement invitation;
 
-    private String said = "";
-    private long saidNanos;
+    /// The last agreement that this member gave up because its proposer had vanished.
+    private volatile @Nullable Agreement abandoned;
 
-    /// @param expected the number of members required to form a new cluster, or [#NEVER]
-    /// @param isStatic whether the operator listed the addresses explicitly
+    /// Whether a cluster has answered, so that this member must never form another.
+    private volatile boolean hasSeenCluster;
+
     public Formation(
-            Peer self,
-            String name,
-            int expected,
-            boolean isStatic,
-            Discovery discovery,
-            Links links,
-            Disk disk)
+            Peer self, Rules rules, Waiting waiting, Discovery discovery, Links links, Disk disk)
             throws IOException {
         this.self = self;
-        this.name = name;
-        this.expected = expected;
-        this.isStatic = isStatic;
+        this.name = rules.name;
+        this.rules = rules;
+        this.waiting = waiting;
         this.discovery = discovery;
         this.links = links;
         this.disk = disk;
@@ -153,7 +160,7 @@ public final class Formation {
                     long pause = polls < QUICK_POLLS ? QUICK_PAUSE_MILLIS : PAUSE_MILLIS;
                     return outcome.get(pause, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
-                    LOG.log(System.Logger.Level.DEBUG, "no cluster yet");
+                    waiting.requireTime();
                 }
             }
         } catch (InterruptedException e) {
@@ -173,34 +180,74 @@ public final class Formation {
 
     private void step() throws IOException {
         Agreement invited = invitation; // first: the answers must be newer
-        Map<Endpoint, Introduction> others = ask();
-        Agreement agreed;
-        synchronized (this) {
-            agreed = agreement;
-        }
+        Agreement before = agreed();
+        Survey others = ask(before == null ? abandoned : before);
+        Agreement agreed = agreed();
         if (agreed == null && invitation != null) {
             if (invited != null) {
-                askWhere(invited, others.values());
+                askWhere(invited, others.answers().values());
             }
         } else if (agreed == null) {
-            look(others);
-        } else if (others.values().stream().anyMatch(it -> it.cluster().equals(agreed.cluster()))) {
-            finish(agreed); // another member already knows that all have agreed
+            if (!resume(others)) {
+                look(others);
+            }
+        } else if (others.has(it -> it.cluster().equals(agreed.cluster()))) {
+            if (agreed.isAdded() || agreed.member(self.id()).isPresent()) {
+                finish(agreed); // another member already knows that all have agreed
+            } else {
+                forget(agreed.cluster()); // and joins it like any later member
+            }
         } else if (agreed.coordinator().equals(self.id())) {
-            if (others.values().stream().anyMatch(this::isOfAnother)) {
-                withdraw(agreed); // the others formed a cluster without this member
+            if (others.has(this::isOfAnother) || lacksFounder(agreed, others)) {
+                withdraw(agreed);
                 forget(agreed.cluster());
             } else {
-                drive(agreed);
+                drive(agreed, others);
             }
-        } else if (others.values().stream().anyMatch(it -> hasWithdrawn(it, agreed))) {
+        } else if (others.has(it -> hasWithdrawn(it, agreed))) {
+            forget(agreed.cluster());
+        } else if (agreed.equals(before) && isAbandoned(agreed, others)) {
+            abandoned = agreed;
             forget(agreed.cluster());
         } else {
-            logProgress(
+            waiting.say(
                     "Waiting for member "
                             + agreed.coordinator()
                             + " to form the cluster that this member has agreed to.");
         }
+    }
+
+    /// Takes up an agreement again whose proposer had only seemed gone, and has formed the cluster.
+    private synchronized boolean resume(Survey others) throws IOException {
+        Agreement old = abandoned;
+        if (old == null
+                || agreement != null
+                || !others.has(it -> it.cluster().equals(old.cluster()))) {
+            return false;
+        }
+        disk.keepFormation(old.text());
+        agreement = old;
+        abandoned = null;
+        return true;
+    }
+
+    private synchronized @Nullable Agreement agreed() {
+        return agreement;
+    }
+
+    /// Whether a proposed member has vanished or moved.
+    private boolean lacksFounder(Agreement proposed, Survey others) {
+        return rules.autopilot
+                && others.silent().isEmpty()
+                && !proposed.members().stream().allMatch(it -> it.equals(self) || others.finds(it));
+    }
+
+    /// Whether the proposer has vanished or given up.
+    private boolean isAbandoned(Agreement agreed, Survey others) {
+        return rules.autopilot
+                && others.rulesOut(it ->
+                        it.node().equals(agreed.coordinator())
+                                && it.agreed().equals(agreed.cluster()));
     }
 
     /// Whether the other member is in a cluster of this name. This member's proposal is not
@@ -216,62 +263,69 @@ public final class Formation {
                         || (!other.agreed().isEmpty() && !other.agreed().equals(agreed.cluster())));
     }
 
-    private Map<Endpoint, Introduction> ask() {
-        Map<Endpoint, CompletableFuture<byte[]>> calls = new LinkedHashMap<>();
-        for (Endpoint endpoint : discovery.endpoints()) {
-            if (!endpoint.equals(self.address())) {
-                calls.put(endpoint, links.ask(endpoint, PeerCall.HELLO, new byte[0], CALL_LIMIT));
-            }
-        }
-        Map<Endpoint, Introduction> answers = new LinkedHashMap<>();
-        calls.forEach((endpoint, call) -> {
-            try {
-                Introduction other = Introduction.read(call.join());
-                if (!other.node().equals(self.id())) {
-                    answers.put(endpoint, other);
-                    reported.put(other.self(endpoint), other.capabilities());
-                } else if (isStatic) {
-                    fail(
-                            "another member named "
-                                    + self.id()
-                                    + " runs at "
-                                    + endpoint
-                                    + "; give each its own node.id");
-                }
-            } catch (CompletionException | ConcordException e) {
-                LOG.log(System.Logger.Level.DEBUG, "no member at " + endpoint, e);
-            }
-        });
-        return answers;
+    /// Also asks the parties to an agreement, which a cached discovery may not list yet.
+    private Survey ask(@Nullable Agreement agreed) {
+        List<Endpoint> parties =
+                agreed == null || !rules.autopilot
+                        ? List.of()
+                        : agreed.members().stream().map(Peer::address).toList();
+        List<Endpoint> places =
+                discovery.endpoints().stream().filter(it -> !it.equals(self.address())).toList();
+        Survey survey = Survey.take(places, parties, links, CALL_LIMIT);
+        survey.answers()
+                .forEach((endpoint, other) -> {
+                    if (!other.node().equals(self.id())) {
+                        reported.put(other.self(endpoint), other.capabilities());
+                    } else if (rules.isStatic) {
+                        fail(
+                                "another member named "
+                                        + self.id()
+                                        + " runs at "
+                                        + endpoint
+                                        + "; give each its own node.id");
+                    }
+                });
+        survey.answers().values().removeIf(it -> it.node().equals(self.id()));
+        return survey;
     }
 
-    private void look(Map<Endpoint, Introduction> others) throws IOException {
+    private void look(Survey others) throws IOException {
         Map<String, Peer> fresh = new TreeMap<>();
         fresh.put(self.id(), self);
-        for (Map.Entry<Endpoint, Introduction> entry : others.entrySet()) {
-            Introduction other = entry.getValue();
-            if (!other.name().equals(name)) {
-                foreign(entry.getKey(), other);
-            } else if (other.isMember()) {
-                found(other);
-                return;
-            } else {
-                fresh.put(other.node(), other.self(entry.getKey()));
-            }
-        }
+        others.answers()
+                .forEach((endpoint, other) -> {
+                    if (other.name().equals(name)) {
+                        fresh.put(other.node(), other.self(endpoint));
+                    } else {
+                        foreign(endpoint, other);
+                    }
+                });
+        Optional<Introduction> member =
+                others.answers().values().stream()
+                        .filter(this::isOfAnother)
+                        .min(Comparator.comparing(it -> !it.problem().isEmpty()));
         if (outcome.isDone()) {
             return;
         }
-        if (expected == NEVER) {
-            logProgress(
-                    "No member of cluster "
-                            + name
-                            + " answers. This member may only join it (cluster.join-only), so it"
-                            + " waits. If it should have data, check data.dir.");
+        if (member.isPresent()) {
+            found(member.get());
             return;
         }
+        if (rules.expected == NEVER || hasSeenCluster) {
+            waiting.say(
+                    "No member of cluster "
+                            + name
+                            + " answers. "
+                            + (hasSeenCluster
+                                    ? "This member has seen it, so it waits and forms no other."
+                                            + " If the cluster is gone for good, restart this member."
+                                    : "This member may only join it (cluster.join-only), so it"
+                                            + " waits. If it should have data, check data.dir."));
+            return;
+        }
+        int expected = rules.expected;
         if (fresh.size() < expected) {
-            logProgress(
+            waiting.say(
                     "Waiting for members to form cluster "
                             + name
                             + ": "
@@ -279,13 +333,31 @@ public final class Formation {
                             + " expected, "
                             + fresh.size()
                             + " found: "
-                            + String.join(", ", fresh.keySet()));
+                            + String.join(", ", fresh.keySet())
+                            + (rules.autopilot && !others.silent().isEmpty()
+                                    ? ". No answer from " + String.join("; ", others.silent())
+                                    : ""));
             return;
         }
         List<Peer> members = fresh.values().stream().limit(expected).toList();
-        if (members.getFirst().equals(self)) {
-            propose(members);
+        if (!members.getFirst().equals(self)) {
+            waiting.say(
+                    "Waiting for member " + members.getFirst() + " to form cluster " + name + ".");
+        } else if (!isBlocked(others)) {
+            propose(members, others);
         }
+    }
+
+    private boolean isBlocked(Survey others) {
+        boolean isBlocked = rules.autopilot && !others.silent().isEmpty();
+        if (isBlocked) {
+            waiting.say(
+                    "Waiting until every discovered address answers, since a member of cluster "
+                            + name
+                            + " may be there: "
+                            + String.join("; ", others.silent()));
+        }
+        return isBlocked;
     }
 
     private void foreign(Endpoint endpoint, Introduction other) {
@@ -298,14 +370,15 @@ public final class Formation {
                         + "', but this member's cluster.name is '"
                         + name
                         + "'";
-        if (isStatic) {
+        if (rules.isStatic) {
             fail(what + ": correct cluster.members or cluster.name");
         } else {
-            logProgress(what + ": ignoring it.");
+            waiting.say(what + ": ignoring it.");
         }
     }
 
-    private void found(Introduction other) {
+    private void found(Introduction other) throws IOException {
+        hasSeenCluster = rules.autopilot;
         if (other.knows(self.id())) {
             fail(
                     "cluster '"
@@ -321,8 +394,20 @@ public final class Formation {
                             + " its disk is mounted. If the data is lost, remove "
                             + self.id()
                             + " from the cluster and add it again as a new member");
+        } else if (rules.autopilot && other.autopilot()) {
+            if (!other.problem().isEmpty()) {
+                waiting.say(
+                        "Waiting to join cluster "
+                                + name
+                                + ". Its member "
+                                + other.node()
+                                + " reports: "
+                                + other.problem());
+            } else if (other.membersAt() >= 0) {
+                accept(new Agreement(other.cluster(), other.node(), List.of(), other.membersAt()));
+            }
         } else {
-            logProgress(
+            waiting.say(
                     "Cluster "
                             + name
                             + " exists, but this member has not joined it yet. Waiting to be"
@@ -332,7 +417,7 @@ public final class Formation {
         }
     }
 
-    private void propose(List<Peer> members) throws IOException {
+    private void propose(List<Peer> members, Survey others) throws IOException {
         Agreement proposed = new Agreement(UUID.randomUUID().toString(), self.id(), members);
         synchronized (this) {
             if (agreement != null || invitation != null) {
@@ -341,14 +426,24 @@ public final class Formation {
             disk.keepFormation(proposed.text());
             agreement = proposed;
         }
-        drive(proposed);
+        drive(proposed, others);
     }
 
     /// Asks all members to agree, and commits the cluster when they have.
-    private void drive(Agreement proposed) throws IOException {
+    private void drive(Agreement proposed, Survey survey) throws IOException {
+        if (isBlocked(survey)) {
+            return;
+        }
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
+        Stream<Peer> witnesses =
+                survey.answers().entrySet().stream()
+                        .filter(it -> rules.autopilot && it.getValue().name().equals(name))
+                        .map(it -> it.getValue().self(it.getKey()));
         List<Peer> others =
-                proposed.members().stream().filter(peer -> !peer.id().equals(self.id())).toList();
+                Stream.concat(proposed.members().stream(), witnesses)
+                        .filter(peer -> !peer.id().equals(self.id()))
+                        .distinct()
+                        .toList();
         for (Peer peer : others) {
             calls.add(
                     links.ask(
@@ -369,7 +464,7 @@ public final class Formation {
         if (missing.isEmpty()) {
             finish(proposed);
         } else {
-            logProgress(
+            waiting.say(
                     "Waiting for members to agree to cluster "
                             + name
                             + ": "
@@ -402,11 +497,14 @@ public final class Formation {
         if (outcome.isDone() && (now == null || !now.cluster().equals(proposed.cluster()))) {
             throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
         }
-        if (expected == NEVER && now == null) {
+        if (rules.expected == NEVER && now == null) {
             throw new ConcordException.ConditionFailed(
                     self.id() + " may only join an existing cluster (cluster.join-only)");
         }
-        if (proposed.member(self.id()).filter(self::equals).isEmpty()) {
+        if (hasSeenCluster) {
+            throw new ConcordException.ConditionFailed(self.id() + " has seen another cluster");
+        }
+        if (!proposed.member(self.id()).map(self::equals).orElse(rules.autopilot)) {
             throw new ConcordException.ConditionFailed(
                     self.id()
                             + " is reached at "
@@ -490,7 +588,7 @@ public final class Formation {
         if (at >= 0) {
             accept(new Agreement(invited.cluster(), invited.coordinator(), List.of(), at));
         } else {
-            logProgress(
+            waiting.say(
                     "Waiting for an answer from "
                             + invited.coordinator()
                             + ", which adds this member: check cluster.members.");
@@ -508,7 +606,7 @@ public final class Formation {
         }
         LOG.log(
                 System.Logger.Level.INFO,
-                "Added to cluster {0} by {1}.",
+                rules.autopilot ? "Found cluster {0} through {1}." : "Added to cluster {0} by {1}.",
                 name,
                 added.coordinator());
         outcome.complete(new Outcome(added.cluster(), List.of()));
@@ -521,14 +619,5 @@ public final class Formation {
     /// Aborts [#await] because the member is closing.
     public void close() {
         fail("member " + self.id() + " was closed before it joined a cluster");
-    }
-
-    private void logProgress(String what) {
-        long now = System.nanoTime();
-        if (!what.equals(said) || now - saidNanos > SAY_AGAIN_NANOS) {
-            said = what;
-            saidNanos = now;
-            LOG.log(System.Logger.Level.INFO, what);
-        }
     }
 }

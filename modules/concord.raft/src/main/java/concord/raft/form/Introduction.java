@@ -23,6 +23,8 @@ import java.util.Optional;
 /// @param capabilities its capabilities
 /// @param version its Concord version; members of 0.1.0-SNAPSHOT report none
 /// @param time its wall-clock time; members of 0.1.0-SNAPSHOT report none
+/// @param autopilot whether it has `cluster.autopilot`
+/// @param problem why it has no leader; empty if it has one
 public record Introduction(
         String node,
         String name,
@@ -32,7 +34,9 @@ public record Introduction(
         long membersAt,
         Capabilities capabilities,
         Optional<String> version,
-        Optional<Instant> time) {
+        Optional<Instant> time,
+        boolean autopilot,
+        String problem) {
 
     /// Before every log entry.
     public static final long NOWHERE = -1;
@@ -59,13 +63,32 @@ public record Introduction(
                 membersAt,
                 Capabilities.UNREPORTED,
                 Optional.of(Concord.version()),
-                Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())));
+                Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())),
+                false,
+                "");
     }
 
     /// A copy with the given capabilities.
     public Introduction with(Capabilities told) {
         return new Introduction(
-                node, name, cluster, agreed, members, membersAt, told, version, time);
+                node, name, cluster, agreed, members, membersAt, told, version, time, autopilot,
+                problem);
+    }
+
+    /// The copy that a member with `cluster.autopilot` sends.
+    public Introduction withAutopilot(String noLeader) {
+        return new Introduction(
+                node,
+                name,
+                cluster,
+                agreed,
+                members,
+                membersAt,
+                capabilities,
+                version,
+                time,
+                true,
+                noLeader);
     }
 
     /// Whether it belongs to a cluster.
@@ -111,6 +134,9 @@ public record Introduction(
         capabilities.writeTo(object);
         version.ifPresent(it -> object.put("version", it));
         time.ifPresent(it -> object.put("timeMillis", it.toEpochMilli()));
+        if (autopilot) {
+            object.put("autopilot", true).put("problem", problem);
+        }
         Json.members(object, members);
         return Json.bytes(object);
     }
@@ -128,6 +154,8 @@ public record Introduction(
                 Capabilities.read(object),
                 Optional.ofNullable(object.path("version").textValue()),
                 Optional.ofNullable(object.get("timeMillis"))
-                        .map(it -> Instant.ofEpochMilli(it.asLong())));
+                        .map(it -> Instant.ofEpochMilli(it.asLong())),
+                object.path("autopilot").asBoolean(),
+                object.path("problem").asText());
     }
 }

@@ -11,8 +11,8 @@ import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
+import concord.raft.server.Lineup;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -90,7 +91,7 @@ public final class AddressAnnouncer {
         }
         lastTick = now;
         boolean isServed = view.isLeading() || view.otherLeader().isPresent();
-        if (isServed && isKnown()) {
+        if ((isServed && isKnown()) || own().isEmpty()) {
             result = Result.FINE;
         } else if (announcing.compareAndSet(false, true)) {
             Thread.startVirtualThread(() -> {
@@ -120,11 +121,14 @@ public final class AddressAnnouncer {
     }
 
     private Optional<Endpoint> configured() {
+        return own().flatMap(Peer::of).map(Peer::address);
+    }
+
+    private Optional<RaftPeer> own() {
+        RaftPeerId id = RaftPeerId.valueOf(self.id());
         return view.raft()
                 .configuration()
-                .flatMap(it -> Optional.ofNullable(it.getPeer(RaftPeerId.valueOf(self.id()))))
-                .flatMap(Peer::of)
-                .map(Peer::address);
+                .map(it -> it.getPeer(id, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER));
     }
 
     /// The reported reason why the others cannot reach this member.
@@ -239,12 +243,12 @@ public final class AddressAnnouncer {
 
     /// On the leader, updates the configuration with the members' current addresses.
     private void updateConfiguration() {
-        Optional<RaftConfiguration> configuration = view.raft().configuration();
+        Optional<RaftConfiguration> configuration = view.raft().settled();
         if (view.leads().isEmpty() || configuration.isEmpty()) {
             return;
         }
-        Collection<RaftPeer> now = configuration.get().getCurrentPeers();
-        List<RaftPeer> next = now.stream().map(this::withCurrentAddress).toList();
+        Lineup now = Lineup.of(configuration.get());
+        Lineup next = now.map(this::withCurrentAddress);
         if (!addresses(now).equals(addresses(next))) {
             var unused =
                     view.raft()
@@ -272,7 +276,7 @@ public final class AddressAnnouncer {
                 .orElse(peer);
     }
 
-    private static List<String> addresses(Collection<RaftPeer> peers) {
-        return peers.stream().map(peer -> peer.getId() + "@" + peer.getAddress()).toList();
+    private static List<String> addresses(Lineup members) {
+        return members.all().stream().map(peer -> peer.getId() + "@" + peer.getAddress()).toList();
     }
 }

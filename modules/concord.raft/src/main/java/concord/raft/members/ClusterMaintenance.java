@@ -75,6 +75,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
+    private final Set<String> manual = ConcurrentHashMap.newKeySet();
     private long lastProbe;
     private long askedClock;
     private long checked = System.nanoTime();
@@ -190,7 +191,9 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
             return;
         }
         lastProbe = now;
-        for (Peer peer : view.others()) {
+        List<Peer> others = view.others();
+        forgetAllBut(others);
+        for (Peer peer : others) {
             if (isDue(peer, now) && asked.add(peer.id())) {
                 answers.remove(peer.id());
                 var unused =
@@ -207,6 +210,12 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                                 });
             }
         }
+    }
+
+    private void forgetAllBut(List<Peer> others) {
+        List<String> names = others.stream().map(Peer::id).toList();
+        Stream.of(silent.keySet(), answers.keySet(), reports.keySet(), manual)
+                .forEach(known -> known.retainAll(names));
     }
 
     private boolean isDue(Peer peer, long now) {
@@ -236,6 +245,8 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                     boolean isMember = view.heard(peer, told);
                     if (isMember) {
                         reports.put(peer.id(), told.report(sent, Instant.now()));
+                        var unused =
+                                told.autopilot() ? manual.remove(peer.id()) : manual.add(peer.id());
                     }
                     return isMember;
                 });
@@ -263,10 +274,13 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     }
 
     /// The reason a member is unreachable, if it has missed several probes.
-    public Optional<String> silence(Peer peer) {
-        return Optional.ofNullable(silent.get(peer.id()))
-                .filter(Silence::isPartition)
-                .map(Silence::why);
+    public Optional<String> silence(String id) {
+        return Optional.ofNullable(silent.get(id)).filter(Silence::isPartition).map(Silence::why);
+    }
+
+    /// The members that last reported that they have no autopilot.
+    public List<String> withoutAutopilot() {
+        return manual.stream().sorted().toList();
     }
 
     private void check() {

@@ -17,6 +17,9 @@ public interface ClusterView extends Leadership {
     /// The cluster id; empty until this member has joined.
     Optional<ClusterId> id();
 
+    /// Whether the newest configuration has this member, as a voter or a learner.
+    boolean isMember();
+
     /// All other members, including joining and leaving ones.
     List<Peer> others();
 

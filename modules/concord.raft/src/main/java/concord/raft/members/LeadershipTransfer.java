@@ -49,7 +49,7 @@ public final class LeadershipTransfer {
     }
 
     /// A follower's lag in committed entries; -1 if it is unresponsive.
-    long lag(String id) {
+    public long lag(String id) {
         return followers.lag(id, raft.committedIndex(), silence);
     }
 
@@ -59,6 +59,11 @@ public final class LeadershipTransfer {
         return lag >= 0 && lag <= MAX_LAG
                 ? Optional.empty()
                 : Optional.of(lag < 0 ? SILENT : "is " + lag + " entries behind");
+    }
+
+    /// Whether a member could vote and acknowledge a write now.
+    public boolean isReady(String id) {
+        return problem(id).isEmpty() && followers.canVote(id);
     }
 
     /// The best successor: the responsive member with the least lag.

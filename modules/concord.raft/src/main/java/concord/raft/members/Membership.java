@@ -18,13 +18,14 @@ import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
+import concord.raft.server.Lineup;
 import concord.raft.server.RaftMember;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,7 @@ public final class Membership {
     private final StateCheck check;
     private final CommonCapabilities common;
     private final Observer observer;
+    private final boolean autopilot;
 
     public Membership(
             String node,
@@ -66,7 +68,8 @@ public final class Membership {
             LeadershipTransfer leadershipTransfer,
             StateCheck check,
             CommonCapabilities common,
-            Observer observer) {
+            Observer observer,
+            boolean autopilot) {
         this.node = node;
         this.name = name;
         this.cluster = cluster;
@@ -77,6 +80,7 @@ public final class Membership {
         this.check = check;
         this.common = common;
         this.observer = observer;
+        this.autopilot = autopilot;
     }
 
     Cluster.Identity identity() {
@@ -93,16 +97,18 @@ public final class Membership {
     }
 
     List<Member> members() {
+        RaftConfiguration now = configuration();
         Map<String, Member> members = new TreeMap<>();
-        for (RaftPeer peer : configuration().getAllPeers()) {
-            String id = peer.getId().toString();
+        for (RaftPeer peer : Lineup.everyone(now)) {
+            String id = Lineup.name(peer);
             boolean isSelf = id.equals(node);
+            Role other = now.getPeer(peer.getId()) == null ? Role.LEARNER : Role.FOLLOWER;
             members.put(
                     id,
                     new Member(
                             id,
                             peer.getAddress() == null ? "" : peer.getAddress(),
-                            isSelf ? Role.LEADER : Role.FOLLOWER,
+                            isSelf ? Role.LEADER : other,
                             isSelf ? 0 : leadershipTransfer.lag(id)));
         }
         return List.copyOf(members.values());
@@ -114,20 +120,19 @@ public final class Membership {
     /// @param atOnce whether to remove that one in the same change
     void add(String id, String address, String replaced, boolean atOnce) {
         Peer peer = new Peer(id, Endpoint.parse("the address of the new member", address));
-        Collection<RaftPeer> before = voters();
-        if (before.stream().anyMatch(it -> it.getId().toString().equals(id))) {
+        Lineup before = Lineup.of(configuration());
+        if (before.find(id).isPresent()) {
             throw new ConcordException.ConditionFailed(
                     "member " + id + " already exists; remove it first, or choose another name");
         }
-        requireRoom(before, replaced);
-        List<RaftPeer> after = new ArrayList<>(atOnce ? without(replaced, before) : before);
-        after.add(peer.toRaftPeer());
+        requireRoom(before.voters(), replaced);
+        Lineup after = (atOnce ? without(replaced, before) : before).withVoter(peer.toRaftPeer());
         invite(peer, settled().getLogEntryIndex());
         change(before, after);
     }
 
-    /// Whether one change can replace a member. Ratis requires that most of the new voters are old
-    /// ones. A smaller cluster works only while all are up, so two changes lose nothing there.
+    /// Whether to replace a member in one change. A smaller cluster works only while all are up, so
+    /// two changes lose nothing there.
     boolean replacesAtOnce() {
         return voters().size() >= 3;
     }
@@ -137,10 +142,9 @@ public final class Membership {
     private RaftConfiguration settled() {
         long end = System.nanoTime() + CALL_LIMIT.toNanos();
         while (true) {
-            RaftConfiguration now = configuration();
-            if (now.getPreviousPeers().isEmpty()
-                    && now.getLogEntryIndex() <= raft.committedIndex()) {
-                return now;
+            Optional<RaftConfiguration> now = raft.settled();
+            if (now.isPresent()) {
+                return now.get();
             }
             if (System.nanoTime() > end) {
                 throw MembershipReplies.inProgress();
@@ -149,10 +153,13 @@ public final class Membership {
         }
     }
 
-    private void change(Collection<RaftPeer> before, List<RaftPeer> after) {
-        assert !after.isEmpty() && after.stream().filter(it -> !before.contains(it)).count() <= 1
-                : "a change adds at most one voter, which has caught up (dissertation, §4.2.1)";
-        new MajorityCheck(view, links, leadershipTransfer).require(before, after);
+    /// Changes the members, unless the voters that answer would be no majority.
+    public void change(Lineup before, Lineup after) {
+        assert !after.voters().isEmpty()
+                        && after.voters().stream().filter(it -> !before.all().contains(it)).count()
+                                <= 1
+                : "a change adds at most one voter that was no learner (dissertation, §4.2.1)";
+        new MajorityCheck(view, links, leadershipTransfer).require(before.voters(), after.voters());
         MembershipReplies.awaitChange(raft.change(before, after), CHANGE_LIMIT);
     }
 
@@ -171,11 +178,12 @@ public final class Membership {
         }
     }
 
-    /// Verifies the new member's identity and tells it which cluster to join.
-    ///
-    /// @param membersAt the log index of a committed configuration without the new member
-    private void invite(Peer peer, long membersAt) {
-        Introduction other = greet(peer);
+    /// Checks that a member which asks to join is reachable, and fits into this cluster.
+    public void verify(Peer peer) {
+        verify(peer, hello(peer));
+    }
+
+    private void verify(Peer peer, Introduction other) {
         if (!other.node().equals(peer.id())) {
             throw new ConcordException.InvalidRequest(
                     peer.address() + " is member " + other.node() + ", not " + peer.id());
@@ -190,6 +198,14 @@ public final class Membership {
                             + "); start it with an empty data.dir");
         }
         common.requireReads(peer.id(), other.capabilities());
+    }
+
+    /// Verifies the new member and tells it which cluster to join.
+    ///
+    /// @param membersAt the log index of a committed configuration without the new member
+    private void invite(Peer peer, long membersAt) {
+        Introduction other = greet(peer);
+        verify(peer, other);
         if (!other.isMember()) {
             MembershipReplies.await(
                     links.ask(
@@ -253,27 +269,34 @@ public final class Membership {
     }
 
     void remove(String id) {
-        Collection<RaftPeer> before = voters();
+        Lineup before = Lineup.of(autopilot ? settled() : configuration());
         change(before, without(id, before));
     }
 
-    private static List<RaftPeer> without(String id, Collection<RaftPeer> voters) {
-        requireMember(id, voters);
-        if (voters.size() == 1) {
+    /// The autopilot would admit a removed member again, unless the note names it.
+    private Lineup without(String id, Lineup before) {
+        requireMember(id, before.all());
+        Lineup after = before.without(id);
+        if (after.voters().isEmpty()) {
             throw new ConcordException.InvalidRequest(
-                    id + " is the last member; a cluster needs one");
+                    id
+                            + " is the last "
+                            + (after.learners().isEmpty() ? "member" : "voter")
+                            + "; a cluster needs one");
         }
-        return voters.stream().filter(peer -> !peer.getId().toString().equals(id)).toList();
+        return autopilot ? after.with(after.note().removing(id)) : after;
     }
 
     /// Transfers leadership before this member leaves.
     ///
     /// @param isReplaced whether a new member takes its place in the same change
     void handOver(boolean isReplaced) {
-        Collection<RaftPeer> before = settled().getCurrentPeers();
+        Lineup before = Lineup.of(settled());
         Set<String> absent =
                 new MajorityCheck(view, links, leadershipTransfer)
-                        .require(before, isReplaced ? before : without(node, before));
+                        .require(
+                                before.voters(),
+                                (isReplaced ? before : without(node, before)).voters());
         leadershipTransfer.handTo(
                 leadershipTransfer
                         .successor(id -> !absent.contains(id))
@@ -285,8 +308,14 @@ public final class Membership {
                                                 + " nothing was changed")));
     }
 
-    void transfer(String id) {
-        requireMember(id, voters());
+    /// Transfers leadership to a voter.
+    public void transfer(String id) {
+        Lineup now = Lineup.of(configuration());
+        requireMember(id, now.all());
+        if (Lineup.names(now.learners()).contains(id)) {
+            throw new ConcordException.InvalidRequest(
+                    id + " is a learner and cannot lead; the voters are " + names(now.voters()));
+        }
         leadershipTransfer.handTo(id);
     }
 
@@ -298,8 +327,7 @@ public final class Membership {
     }
 
     private static String names(Collection<RaftPeer> peers) {
-        return String.join(
-                ", ", peers.stream().map(peer -> peer.getId().toString()).sorted().toList());
+        return String.join(", ", Lineup.names(peers));
     }
 
     Cluster.StateHashes compareStates() {
@@ -310,7 +338,7 @@ public final class Membership {
                         "the log entry for the state comparison");
         byte[] question = Long.toString(index).getBytes(StandardCharsets.US_ASCII);
         Map<String, CompletableFuture<String>> answers = new TreeMap<>();
-        for (RaftPeer each : voters()) {
+        for (RaftPeer each : Lineup.everyone(configuration())) {
             String id = each.getId().toString();
             answers.put(
                     id,
@@ -349,8 +377,7 @@ public final class Membership {
 
     private void stop(String id, long index) {
         byte[] order = Json.bytes(Json.object().put("do", "stop").put("index", index));
-        voters().stream()
-                .filter(peer -> peer.getId().toString().equals(id))
+        Lineup.of(configuration()).find(id).stream()
                 .flatMap(peer -> Peer.of(peer).stream())
                 .forEach(peer -> {
                     var unused = links.ask(peer.address(), PeerCall.MANAGE, order, CALL_LIMIT);

@@ -2,6 +2,7 @@ package concord.raft.members;
 
 import concord.raft.form.Introduction;
 import concord.raft.peer.Peer;
+import concord.raft.server.Lineup;
 import java.util.Collection;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
@@ -25,7 +26,7 @@ public final class Removal {
 
     /// Records a configuration that was applied locally, now or before this start.
     public void applied(RaftConfiguration configuration) {
-        if (has(configuration.getAllPeers())) {
+        if (has(Lineup.everyone(configuration))) {
             wasIn = true;
         }
     }
@@ -34,7 +35,7 @@ public final class Removal {
     boolean isToldBy(RaftConfiguration own, long appliedIndex) {
         return wasIn
                 && !own.getCurrentPeers().isEmpty()
-                && !has(own.getCurrentPeers())
+                && !has(Lineup.everyone(own))
                 && own.getPreviousPeers().isEmpty()
                 && own.getLogEntryIndex() <= appliedIndex;
     }

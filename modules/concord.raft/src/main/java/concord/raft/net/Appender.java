@@ -38,11 +38,15 @@ import org.jspecify.annotations.Nullable;
 /// entry on a slow link causes no election. A follower whose callers wait for a commit is notified
 /// at once. So are the others, except in a stream of entries: the next one then carries the commit,
 /// or a notice after 10 ms without one.
+///
+/// A learner gets only committed entries, and so needs no notices. Unless its callers wait, it gets
+/// them at most every 20 ms, which bounds the leader's work for many learners.
 final class Appender extends LogAppenderBase {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
     private static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long LEARNER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /// Longer than the members of a cluster need to stop one after another.
     private static final long WARN_AFTER_MILLIS = 5_000;
@@ -54,6 +58,11 @@ final class Appender extends LogAppenderBase {
     private final AtomicBoolean isWoken = new AtomicBoolean(true); // until it runs
     private final AtomicLong awaited = new AtomicLong(-1);
     private volatile boolean isAnswering;
+    private volatile boolean isActive;
+    private volatile boolean hasEnded;
+
+    /// The first index of the log that is newer than this appender.
+    private final long begunAt;
 
     // Confined to the loop.
     private final InFlightAppends inFlight = new InFlightAppends();
@@ -61,6 +70,9 @@ final class Appender extends LogAppenderBase {
     private Connection.@Nullable Stream<AppendEntriesRequestProto> entries;
     private Connection.@Nullable Stream<AppendEntriesRequestProto> heartbeats;
     private long callId;
+
+    /// The last request that told the follower to stay passive.
+    private long lastPassiveCall = AppendReceiver.NOTICE;
 
     /// A refusal of an earlier request is out of date.
     private long firstValidCall;
@@ -81,7 +93,7 @@ final class Appender extends LogAppenderBase {
     private long sentNanos = System.nanoTime();
 
     private boolean isStream;
-    private boolean isNoticeScheduled;
+    private boolean isAdvanceScheduled;
 
     Appender(
             RaftServer.Division server,
@@ -93,6 +105,7 @@ final class Appender extends LogAppenderBase {
         this.links = links;
         this.loop = links.loop();
         this.addresses = addresses;
+        this.begunAt = server.getRaftLog().getNextIndex();
         this.isProbing = state.isFollowerBootstrapping(follower);
     }
 
@@ -100,14 +113,19 @@ final class Appender extends LogAppenderBase {
     @Override
     public void run() throws InterruptedException {
         try {
-            loop.execute(this::keepTime); // first, since a removed follower must get nothing
+            loop.execute(this::keepTime);
             loop.execute(this::woken);
             while (isRunning()) {
                 slowWork.take().run();
             }
         } finally {
+            hasEnded = true;
             loop.execute(this::disconnect);
         }
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
     }
 
     /// Called by Ratis when the log or the commit index has advanced.
@@ -137,28 +155,55 @@ final class Appender extends LogAppenderBase {
                 && getFollower().getLastRpcResponseTime().elapsedTimeMs() < silence.toMillis();
     }
 
+    /// Whether the follower has been told to take part in elections.
+    boolean isActive() {
+        return isActive;
+    }
+
     /// Sends whatever is due.
     private void advance() {
         try {
-            if (isRunning() && !isProbing) {
-                boolean isUrgent = noticed < awaited.get();
-                if (isUrgent) {
-                    sendNotice(); // entries carry the commit too, but it counts after their fsync
-                }
-                sendEntries();
-                if (!isUrgent && told < known()) {
-                    noticeSoon();
-                }
+            if (!isRunning() || isProbing) {
+                return;
+            }
+            if (isLearner()) {
+                advanceLearner();
+                return;
+            }
+            boolean isUrgent = noticed < awaited.get();
+            if (isUrgent) {
+                sendNotice(); // entries carry the commit too, but it counts after their fsync
+            }
+            sendEntries(getRaftLog().getNextIndex() - 1);
+            if (!isUrgent && told < known()) {
+                noticeSoon();
             }
         } catch (IOException | RuntimeException e) {
             resend(e); // Ratis also throws when this member has just lost leadership
         }
     }
 
-    private void sendEntries() throws IOException {
+    /// A new voter is not in the configuration either, until it has caught up.
+    private boolean isLearner() {
+        return getServer().getRaftConf().getPeer(getFollowerId()) == null
+                && !getLeaderState().isFollowerBootstrapping(getFollower());
+    }
+
+    private void advanceLearner() throws IOException {
+        long next = getFollower().getNextIndex();
+        long committed = getRaftLog().getLastCommittedIndex();
+        long left = LEARNER_NANOS - (System.nanoTime() - sentNanos);
+        if (left <= 0 || next <= awaited.get()) {
+            sendEntries(committed);
+        } else if (next <= committed) {
+            advanceAfter(left);
+        }
+    }
+
+    private void sendEntries(long last) throws IOException {
         while (!isCatchingUp && !inFlight.isFull()) {
             long next = getFollower().getNextIndex();
-            if (next >= getRaftLog().getNextIndex()) {
+            if (next > last) {
                 return;
             }
             TermIndex previous = getPrevious(next);
@@ -167,20 +212,20 @@ final class Appender extends LogAppenderBase {
                     || getLeaderState().isFollowerBootstrapping(getFollower())) {
                 Endpoint to = address();
                 isCatchingUp = true;
-                slowWork.add(() -> catchUp(next, to));
+                slowWork.add(() -> catchUp(next, last, to));
             } else {
-                send(Excerpt.read(getRaftLog(), previous, next));
+                send(Excerpt.read(getRaftLog(), previous, next, last));
             }
         }
     }
 
     /// Runs on the appender's thread.
-    private void catchUp(long next, Endpoint to) {
+    private void catchUp(long next, long last, Endpoint to) {
         Runnable then;
         try {
             SnapshotInfo snapshot = shouldInstallSnapshot();
             if (snapshot == null) {
-                Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next);
+                Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next, last);
                 then = () -> sendUnlessRewound(excerpt);
             } else {
                 SnapshotSender.send(this, snapshot, links.bulk(to));
@@ -232,7 +277,14 @@ final class Appender extends LogAppenderBase {
     /// before are therefore this leader's.
     private AppendEntriesRequestProto request(
             List<LogEntryProto> sent, @Nullable TermIndex previous, long id) {
-        return getLeaderState().newAppendEntriesRequestProto(getFollower(), sent, previous, id);
+        AppendEntriesRequestProto request =
+                getLeaderState().newAppendEntriesRequestProto(getFollower(), sent, previous, id);
+        // A new learner must not act on old configurations, which may name a predecessor.
+        if (getFollower().getMatchIndex() < begunAt && isLearner()) {
+            lastPassiveCall = id;
+            return request.toBuilder().setInitializing(true).build();
+        }
+        return request;
     }
 
     /// The highest index that the follower can apply: it is committed, and on its disk.
@@ -254,14 +306,20 @@ final class Appender extends LogAppenderBase {
         long left = STREAM_NANOS - (System.nanoTime() - sentNanos);
         if (!isStream || left <= 0) {
             sendNotice();
-        } else if (!isNoticeScheduled) {
-            isNoticeScheduled = true;
+        } else {
+            advanceAfter(left);
+        }
+    }
+
+    private void advanceAfter(long nanos) {
+        if (!isAdvanceScheduled) {
+            isAdvanceScheduled = true;
             loop.schedule(
                     () -> {
-                        isNoticeScheduled = false;
+                        isAdvanceScheduled = false;
                         advance();
                     },
-                    left);
+                    nanos);
         }
     }
 
@@ -271,10 +329,6 @@ final class Appender extends LogAppenderBase {
             return;
         }
         try {
-            if (isRemoved()) {
-                getLeaderState().restart(this); // stops this appender, as the member is gone
-                return;
-            }
             checkConnections(System.nanoTime());
             reportSilence();
             if (getHeartbeatWaitTimeMs() <= 0) {
@@ -285,13 +339,6 @@ final class Appender extends LogAppenderBase {
         }
         long millis = Math.max(1, getHeartbeatWaitTimeMs());
         loop.schedule(this::keepTime, TimeUnit.MILLISECONDS.toNanos(millis));
-    }
-
-    /// A leader elected during the follower's removal completes the removal, but Ratis keeps its
-    /// appender running. That would prevent adding a member with the same name again.
-    private boolean isRemoved() {
-        return getServer().getRaftConf().getPeer(getFollowerId()) == null
-                && !getLeaderState().isFollowerBootstrapping(getFollower());
     }
 
     /// A connection that loses all messages looks healthy until TCP gives up, minutes later.
@@ -360,13 +407,17 @@ final class Appender extends LogAppenderBase {
         heardNanos = System.nanoTime();
         isAnswering = true;
         isProbing = false;
+        isActive |= reply.getServerReply().getCallId() > lastPassiveCall;
         switch (reply.getResult()) {
             case SUCCESS -> {
                 inFlight.acknowledge(reply.getMatchIndex());
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.getMatchIndex(), reply.getFollowerCommit());
-                if (follower.updateMatchIndex(match)) {
+                if (follower.updateMatchIndex(match) && !isLearner()) {
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
+                }
+                if (!isActive && match >= begunAt) {
+                    sendHeartbeat(); // it may be needed as a voter at once
                 }
             }
             case INCONSISTENCY -> {

@@ -20,9 +20,11 @@ record Excerpt(@Nullable TermIndex previous, List<LogEntryProto> entries, long b
     /// Reads from an index on. A large entry goes alone, so that a follower with a lower limit on
     /// values accepts the request if it accepts each entry.
     ///
-    /// @throws IOException if the log does not have that index
-    static Excerpt read(RaftLog log, @Nullable TermIndex previous, long first) throws IOException {
-        long end = Math.min(log.getNextIndex(), first + MAX_ENTRIES);
+    /// @param last the last index that may be read
+    /// @throws IOException if the log does not have the first index
+    static Excerpt read(RaftLog log, @Nullable TermIndex previous, long first, long last)
+            throws IOException {
+        long end = Math.min(last + 1, first + MAX_ENTRIES);
         List<LogEntryProto> entries = new ArrayList<>();
         long bytes = 0;
         for (long index = first; index < end; index++) {

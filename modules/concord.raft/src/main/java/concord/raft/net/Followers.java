@@ -13,6 +13,7 @@ public final class Followers {
     public Followers() {}
 
     void add(Appender appender) {
+        appenders.values().removeIf(Appender::hasEnded);
         appenders.put(appender.getFollowerId().toString(), appender);
     }
 
@@ -22,6 +23,13 @@ public final class Followers {
         if (appender != null) {
             appender.isAwaited(index);
         }
+    }
+
+    /// Whether a follower would answer a candidate. A new learner does once it has the entry that
+    /// added it.
+    public boolean canVote(String id) {
+        Appender appender = appenders.get(id);
+        return appender != null && appender.isActive();
     }
 
     /// A follower's lag in entries; -1 if it is unresponsive or this member does not replicate to

@@ -24,8 +24,13 @@ public final class GrpcTransport implements RpcType {
     /// @param addresses their addresses
     /// @param followers tracks them while this member leads
     /// @param receiver takes in appends while it follows
+    /// @param rejoins whether this member asks to join again if it was removed
     public record Parts(
-            Links links, Addresses addresses, Followers followers, AppendReceiver receiver) {}
+            Links links,
+            Addresses addresses,
+            Followers followers,
+            AppendReceiver receiver,
+            boolean rejoins) {}
 
     // Ratis exits the process when it cannot listen, and also when any application thread dies. A
     // library must do neither.
@@ -66,7 +71,7 @@ public final class GrpcTransport implements RpcType {
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
             parts.receiver.serve(server);
-            return new MemberRpc(super.newRaftServerRpc(server), parts.links, parts.addresses);
+            return new MemberRpc(super.newRaftServerRpc(server), parts);
         }
 
         @Override

@@ -35,11 +35,13 @@ final class MemberRpc implements GrpcServices {
     private final GrpcServices server;
     private final Links links;
     private final Addresses addresses;
+    private final boolean rejoins;
 
-    MemberRpc(GrpcServices server, Links links, Addresses addresses) {
+    MemberRpc(GrpcServices server, GrpcTransport.Parts parts) {
         this.server = server;
-        this.links = links;
-        this.addresses = addresses;
+        this.links = parts.links();
+        this.addresses = parts.addresses();
+        this.rejoins = parts.rejoins();
     }
 
     /// Called for every configuration in the log, including repeated ones.
@@ -48,12 +50,15 @@ final class MemberRpc implements GrpcServices {
         peers.forEach(each -> Peer.of(each).ifPresent(addresses::configured));
     }
 
+    /// A leader tells a candidate that it does not know to shut down.
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return call(
-                RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
-                request.getServerRequest(),
-                request);
+        RequestVoteReplyProto reply =
+                call(
+                        RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
+                        request.getServerRequest(),
+                        request);
+        return rejoins ? reply.toBuilder().setShouldShutdown(false).build() : reply;
     }
 
     /// The reply is often lost, because a leader that hands over closes at once. Ratis would log

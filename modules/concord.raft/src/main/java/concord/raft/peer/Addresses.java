@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The current addresses of the other members: from the cluster configuration, or from a later
@@ -37,6 +38,11 @@ public final class Addresses {
         Endpoint configured = before == null ? peer.address() : before.configured;
         places.put(peer.id(), new Place(configured, peer.address()));
         version.incrementAndGet();
+    }
+
+    /// Forgets all other members. No address is recorded while `isKept` runs.
+    public synchronized void retain(Predicate<String> isKept) {
+        places.keySet().removeIf(isKept.negate());
     }
 
     /// A number that rises after each change.

@@ -1,5 +1,6 @@
 package concord.raft.peer;
 
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -135,8 +136,13 @@ public final class Connection {
     /// The exception for a call that ended with this status.
     public RuntimeException failure(Status status) {
         String said = status.isOk() ? "the call ended early" : status.getDescription();
-        return new IllegalStateException(
-                to + ": " + (said == null ? status.getCode().toString() : said));
+        String why = said == null ? status.getCode().toString() : said;
+        for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException) { // gRPC says only "io exception"
+                why = cause.getMessage();
+            }
+        }
+        return new IllegalStateException(to + ": " + why);
     }
 
     /// Fails all calls and reconnects for the next one, unless the connection is merely slow.

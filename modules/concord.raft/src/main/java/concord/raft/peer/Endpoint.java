@@ -3,6 +3,7 @@ package concord.raft.peer;
 import concord.core.ConcordException;
 import concord.tls.IpLiteral;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -69,6 +70,15 @@ public record Endpoint(String host, int port) {
         String host = address.getHostAddress();
         int interfaceName = host.indexOf('%');
         return new Endpoint(interfaceName < 0 ? host : host.substring(0, interfaceName), port);
+    }
+
+    /// Whether only this machine can connect to it. May ask a name server.
+    public boolean isLoopback() {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            return false;
+        }
     }
 
     /// Whether the host is `0.0.0.0` or `::`, which is valid for listening but not for connecting.

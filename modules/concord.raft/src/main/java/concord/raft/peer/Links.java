@@ -4,8 +4,10 @@ import concord.core.spi.TraceContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -173,6 +175,15 @@ public final class Links implements AutoCloseable {
             builder.sslContext(tls);
         }
         return builder.build();
+    }
+
+    /// Closes the connections to all other addresses. They open again when they are used.
+    public void retain(Collection<Endpoint> kept) {
+        for (Endpoint to : links.keySet()) {
+            if (!kept.contains(to)) {
+                Optional.ofNullable(links.remove(to)).ifPresent(Link::close);
+            }
+        }
     }
 
     /// Fails all current and later calls. The loop goes on, since a server may still use it.

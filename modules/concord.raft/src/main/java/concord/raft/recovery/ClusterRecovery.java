@@ -19,6 +19,7 @@ import concord.raft.form.ClusterId;
 import concord.raft.peer.Links;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
+import concord.raft.server.Lineup;
 import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -136,11 +136,7 @@ public final class ClusterRecovery {
     /// All members of a configuration, including both sides of a joint configuration.
     private static Map<String, RaftPeer> members(RaftConfiguration configuration) {
         Map<String, RaftPeer> members = new TreeMap<>();
-        for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
-            configuration
-                    .getAllPeers(role)
-                    .forEach(peer -> members.put(peer.getId().toString(), peer));
-        }
+        Lineup.everyone(configuration).forEach(peer -> members.put(Lineup.name(peer), peer));
         return members;
     }
 

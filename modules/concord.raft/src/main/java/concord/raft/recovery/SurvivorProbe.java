@@ -84,7 +84,7 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
                             + peer.id()
                             + " was, but does not identify itself ("
                             + why.getMessage()
-                            + "): a majority may still be alive. Check raft.tls.*, or stop that"
+                            + "): a majority may still be alive. Check raft.tls.* and cluster.secret, or stop that"
                             + " process");
         }
     }

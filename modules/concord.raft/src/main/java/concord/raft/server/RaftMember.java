@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
-import org.apache.ratis.protocol.LeaderElectionManagementRequest;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
@@ -53,7 +50,6 @@ public final class RaftMember {
     private final AtomicLong callIds = new AtomicLong();
     private volatile @Nullable RaftGroupId groupId;
     private volatile RaftServer.@Nullable Division division;
-    private boolean abstains;
 
     /// @param directory Ratis' storage directory; a group found there starts with the server
     /// @param transport the transport to other members
@@ -151,8 +147,8 @@ public final class RaftMember {
     /// The leader's name, if known.
     public Optional<String> leader() {
         RaftServer.Division now = division;
-        // A candidate that abstains never begins the election that would forget the old leader.
-        return now == null || now.getInfo().isCandidate()
+        // A new member has no timer until it has caught up, and would never forget a leader.
+        return now == null || now.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
                 ? Optional.empty()
                 : Optional.ofNullable(now.getInfo().getLeaderId()).map(RaftPeerId::toString);
     }
@@ -179,50 +175,17 @@ public final class RaftMember {
         return Optional.ofNullable(division).map(RaftServer.Division::getRaftConf);
     }
 
-    /// Whether the newest configuration is the first half of this member's removal.
-    public boolean isLeaving() {
+    /// The newest configuration, if it is committed and not joint.
+    public Optional<RaftConfiguration> settled() {
         return configuration()
-                .filter(it -> has(it.getPreviousPeers()) && !has(it.getCurrentPeers()))
-                .isPresent();
+                .filter(it ->
+                        it.getPreviousPeers().isEmpty()
+                                && it.getLogEntryIndex() <= committedIndex());
     }
 
-    /// Whether this member is in the newest configuration, and no change is in progress.
+    /// Whether this member is a voter in such a configuration.
     public boolean isSettled() {
-        RaftConfiguration now = configuration().orElse(null);
-        return now != null
-                && now.getPeer(peerId) != null
-                && now.getLogEntryIndex() <= committedIndex();
-    }
-
-    private boolean has(Collection<RaftPeer> peers) {
-        return peers.stream().map(RaftPeer::getId).anyMatch(peerId::equals);
-    }
-
-    /// Keeps a leaving member from standing for election, at which Ratis would close it. Its vote
-    /// may be needed until the removal is committed (Ongaro's dissertation, §4.2.2). Called
-    /// periodically by one thread.
-    public void abstainWhileLeaving() {
-        RaftServer.Division now = division;
-        boolean isLeaving = isLeaving();
-        if (now == null
-                || isLeaving == abstains
-                || now.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING) {
-            return;
-        }
-        RaftGroupId id = now.getMemberId().getGroupId();
-        long call = callIds.incrementAndGet();
-        try {
-            check(
-                    server.leaderElectionManagement(
-                            isLeaving
-                                    ? LeaderElectionManagementRequest.newPause(
-                                            clientId, peerId, id, call)
-                                    : LeaderElectionManagementRequest.newResume(
-                                            clientId, peerId, id, call)));
-            abstains = isLeaving;
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the member is being closed", e);
-        }
+        return settled().filter(it -> it.getPeer(peerId) != null).isPresent();
     }
 
     /// Proposes an entry. Success is signalled when it is applied.
@@ -273,14 +236,9 @@ public final class RaftMember {
         return reply.getLogIndex();
     }
 
-    /// Changes the voters, provided that the current ones still equal `from`.
-    public CompletableFuture<Void> change(Collection<RaftPeer> from, Collection<RaftPeer> to) {
-        SetConfigurationRequest.Arguments arguments =
-                SetConfigurationRequest.Arguments.newBuilder()
-                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                        .setServersInCurrentConf(List.copyOf(from))
-                        .setServersInNewConf(Voters.next(from, to))
-                        .build();
+    /// Changes the members, provided that the current ones still equal `from`.
+    public CompletableFuture<Void> change(Lineup from, Lineup to) {
+        SetConfigurationRequest.Arguments arguments = to.replacing(from);
         try {
             return server.setConfigurationAsync(
                             new SetConfigurationRequest(
@@ -358,7 +316,7 @@ public final class RaftMember {
         }
         DivisionInfo info = now.getInfo();
         return new EngineStatus(
-                role(info),
+                role(now),
                 leader(),
                 info.getCurrentTerm(),
                 now.getRaftLog().getLastCommittedIndex(),
@@ -371,11 +329,12 @@ public final class RaftMember {
         return new EngineStatus(Role.STOPPED, Optional.empty(), 0, -1, -1, problem);
     }
 
-    private static Role role(DivisionInfo info) {
-        return switch (info.getCurrentRole()) {
+    private Role role(RaftServer.Division now) {
+        return switch (now.getInfo().getCurrentRole()) {
             case LEADER -> Role.LEADER;
             case CANDIDATE -> Role.CANDIDATE;
-            case FOLLOWER -> Role.FOLLOWER;
+            case FOLLOWER ->
+                    now.getRaftConf().getPeer(peerId) == null ? Role.LEARNER : Role.FOLLOWER;
             case LISTENER -> Role.LEARNER;
             case UNRECOGNIZED -> Role.STOPPED;
         };

@@ -59,6 +59,8 @@ public final class RatisConfiguration {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, time(electionTimeoutMax(settings).multipliedBy(2)));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
+        // Lets one voter grow to three at once. The new ones are learners that have caught up.
+        RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
         // Notifies LogMachine whenever a follower without a leader stands for election.
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(properties, millis(0));
         // The lag at which a new member counts as caught up, in entries (batches).

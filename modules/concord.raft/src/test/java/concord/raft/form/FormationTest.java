@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -58,9 +59,8 @@ class FormationTest {
             Formation formation =
                     new Formation(
                             n1,
-                            "test",
-                            3,
-                            true,
+                            new Formation.Rules("test", 3, true, false),
+                            new Waiting(Duration.ZERO),
                             StaticDiscovery.of(MemberList.parse(n1 + "," + n2)),
                             links,
                             data);

@@ -83,7 +83,11 @@ class TransportTest {
                         directory,
                         new PeerService(unused),
                         new GrpcTransport.Parts(
-                                links, new Addresses(), new Followers(), new AppendReceiver()),
+                                links,
+                                new Addresses(),
+                                new Followers(),
+                                new AppendReceiver(),
+                                false),
                         Surroundings.Wire.OPEN,
                         null);
         NettyServerBuilder builder =

@@ -1,0 +1,242 @@
+package concord.raft.pilot;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.Quorum;
+import concord.core.Settings;
+import concord.raft.config.RaftSettings;
+import concord.raft.members.ClusterMaintenance;
+import concord.raft.members.ClusterView;
+import concord.raft.members.LeadershipTransfer;
+import concord.raft.members.Membership;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.pilot.Planner.Health;
+import concord.raft.pilot.Planner.Seat;
+import concord.raft.pilot.Verdict.Standing;
+import concord.raft.server.Lineup;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// The leader's half of the autopilot. It collects requests and the members' health, asks the
+/// [Planner], and carries out one step at a time.
+///
+/// It keeps nothing that a new leader needs: members repeat their requests until they are met.
+public final class Autopilot {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// A request that is not repeated within this time has been given up.
+    private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /// Leaves a stopping member time to leave even if another one is down.
+    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private record Wish(Peer peer, boolean isLeaving, long nanos) {}
+
+    private final String node;
+    private final int target;
+    private final long graceNanos;
+    private final ClusterView view;
+    private final Membership membership;
+    private final LeadershipTransfer followers;
+    private final ClusterMaintenance probes;
+    private final Map<String, Wish> wishes = new ConcurrentHashMap<>();
+    private volatile boolean isBusy;
+    private volatile boolean hasNews;
+
+    // Confined to the thread that ticks.
+    private final Map<String, Long> silentSince = new HashMap<>();
+    private long plannedNanos = System.nanoTime();
+    private List<String> awaited = List.of();
+
+    public Autopilot(
+            Settings settings,
+            ClusterView view,
+            Membership membership,
+            LeadershipTransfer followers,
+            ClusterMaintenance probes) {
+        this.node = settings.get(Settings.NODE_ID);
+        this.target = settings.get(RaftSettings.VOTERS);
+        this.graceNanos = settings.get(RaftSettings.REPLACE_AFTER).toNanos();
+        this.view = view;
+        this.membership = membership;
+        this.followers = followers;
+        this.probes = probes;
+    }
+
+    /// Answers another member's [Enrolment]. Blocks.
+    public byte[] answer(String from, JsonNode request) {
+        Endpoint address =
+                Endpoint.parse("the address of " + from, request.path("address").asText());
+        return answer(new Peer(from, address), request.path("leaving").asBoolean()).encoded();
+    }
+
+    Verdict answer(Peer asker, boolean isLeaving) {
+        Optional<RaftConfiguration> newest = view.raft().configuration();
+        if (view.leads().isEmpty() || newest.isEmpty()) {
+            return new Verdict(
+                    Standing.ASK_LEADER,
+                    view.otherLeader().map(it -> it.address().toString()).orElse(""));
+        }
+        boolean isSettled = view.raft().settled().equals(newest);
+        List<String> members = Lineup.names(Lineup.everyone(newest.get()));
+        boolean isMember = members.contains(asker.id());
+        if (isLeaving) {
+            if (isSettled && !isMember) {
+                wishes.remove(asker.id());
+                return Verdict.of(Standing.OUT);
+            }
+            note(asker, true);
+            // The last member stays until all others have had their answer.
+            boolean isLast = isSettled && members.size() == 1 && wishes.size() == 1;
+            return Verdict.of(isLast ? Standing.OUT : Standing.IN);
+        }
+        if (isMember) {
+            wishes.remove(asker.id());
+            return Verdict.of(Standing.IN);
+        }
+        if (Lineup.of(newest.get()).note().removed().contains(asker.id())) {
+            return Verdict.of(isSettled ? Standing.REMOVED : Standing.IN);
+        }
+        return admit(asker, members.size());
+    }
+
+    private Verdict admit(Peer applicant, int members) {
+        if (members >= Cluster.MAX_INSTANCES) {
+            return new Verdict(
+                    Standing.REFUSED,
+                    "the cluster has "
+                            + members
+                            + " members, which is the limit; use the client for more instances");
+        }
+        List<String> manual = probes.withoutAutopilot();
+        if (!manual.isEmpty()) {
+            return new Verdict(Standing.REFUSED, lacking(manual));
+        }
+        try {
+            membership.verify(applicant);
+        } catch (ConcordException e) {
+            return new Verdict(Standing.REFUSED, String.valueOf(e.getMessage()));
+        }
+        note(applicant, false);
+        return Verdict.of(Standing.IN);
+    }
+
+    private static String lacking(List<String> manual) {
+        return "cluster.autopilot is off on " + String.join(", ", manual);
+    }
+
+    private void note(Peer asker, boolean isLeaving) {
+        wishes.put(asker.id(), new Wish(asker, isLeaving, System.nanoTime()));
+        hasNews = true;
+    }
+
+    private List<Peer> applicants(List<String> members) {
+        return wishes.values().stream()
+                .filter(it -> !it.isLeaving && !members.contains(it.peer.id()))
+                .map(Wish::peer)
+                .toList();
+    }
+
+    /// Starts the next step, if one is due. Called periodically by one thread.
+    public void tick() {
+        long now = System.nanoTime();
+        if (view.leads().isEmpty()) {
+            silentSince.clear();
+            wishes.clear();
+        } else if (!isBusy && (hasNews || now - plannedNanos > INTERVAL_NANOS)) {
+            hasNews = false;
+            plannedNanos = now;
+            wishes.values().removeIf(it -> now - it.nanos > REQUEST_NANOS);
+            if (isUnanimous()) {
+                view.raft().settled().map(Lineup::of).ifPresent(it -> plan(it, now));
+            }
+        }
+    }
+
+    /// A member without the autopilot would not return after it was dropped.
+    private boolean isUnanimous() {
+        List<String> manual = probes.withoutAutopilot();
+        if (!manual.isEmpty() && !manual.equals(awaited)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The autopilot changes nothing while {0}.",
+                    lacking(manual));
+        }
+        awaited = manual;
+        return manual.isEmpty();
+    }
+
+    private void plan(Lineup before, long now) {
+        List<String> members = Lineup.names(before.all());
+        List<String> voters = Lineup.names(before.voters());
+        if (!voters.contains(node)) {
+            return; // it has completed its own removal, and steps down
+        }
+        silentSince.keySet().retainAll(members);
+        List<Seat> seats = members.stream().map(id -> seat(id, voters.contains(id), now)).toList();
+        List<Peer> applicants =
+                applicants(members).stream()
+                        .filter(it -> !before.note().removed().contains(it.id()))
+                        .toList();
+        Planner.plan(node, seats, applicants.stream().map(Peer::id).toList(), target)
+                .ifPresent(step -> {
+                    isBusy = true;
+                    Thread.startVirtualThread(() -> carryOut(step, before, applicants));
+                });
+    }
+
+    private Seat seat(String id, boolean votes, long now) {
+        Wish wish = wishes.get(id);
+        return new Seat(id, votes, health(id, votes, now), wish != null && wish.isLeaving);
+    }
+
+    private Health health(String id, boolean votes, long now) {
+        if (id.equals(node) || followers.lag(id) >= 0) {
+            silentSince.remove(id);
+            return id.equals(node) || followers.isReady(id) ? Health.READY : Health.UNSURE;
+        }
+        long silence = now - silentSince.computeIfAbsent(id, first -> now);
+        // A learner that installs a large snapshot answers only probes.
+        if (silence > graceNanos && (votes || probes.silence(id).isPresent())) {
+            return Health.GONE;
+        }
+        return silence > Math.min(graceNanos / 4, SILENT_NANOS) ? Health.SILENT : Health.UNSURE;
+    }
+
+    private void carryOut(Planner.Step step, Lineup before, List<Peer> applicants) {
+        try {
+            switch (step) {
+                case Planner.HandOver(String to) -> membership.transfer(to);
+                case Planner.Change change ->
+                        membership.change(before, after(change, before, applicants));
+            }
+            hasNews = true;
+        } catch (ConcordException e) {
+            LOG.log(System.Logger.Level.INFO, "The autopilot will plan again: {0}", e.getMessage());
+        } finally {
+            isBusy = false;
+        }
+    }
+
+    private static Lineup after(Planner.Change change, Lineup before, List<Peer> applicants) {
+        List<RaftPeer> all =
+                Stream.concat(before.all().stream(), applicants.stream().map(Peer::toRaftPeer))
+                        .toList();
+        return new Lineup(
+                all.stream().filter(it -> change.voters().contains(Lineup.name(it))).toList(),
+                all.stream().filter(it -> change.learners().contains(Lineup.name(it))).toList(),
+                before.note().deciding(new Quorum.Decision(Instant.now(), change.reason())));
+    }
+}

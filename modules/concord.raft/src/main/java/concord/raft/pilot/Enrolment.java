@@ -1,0 +1,174 @@
+package concord.raft.pilot;
+
+import concord.raft.discovery.Discovery;
+import concord.raft.form.Json;
+import concord.raft.members.ClusterView;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.pilot.Verdict.Standing;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// A member's half of the autopilot: it asks the leader to let it join, or leave.
+///
+/// A member asks to join whenever no leader serves it. It may be new, or have been dropped while it
+/// was away. With its disk it is the same Raft server, so it can safely be added again.
+public final class Enrolment {
+
+    /// The value of `do` in its requests.
+    public static final String REQUEST = "enrol";
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
+
+    /// Leaves time for the rest of a stop: Kubernetes kills a process 30 s after SIGTERM.
+    private static final Duration LEAVE_LIMIT = Duration.ofSeconds(20);
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /// The pause while no leader is known, since each attempt then asks every address.
+    private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Peer self;
+    private final ClusterView view;
+    private final Autopilot autopilot;
+    private final Links links;
+    private final Discovery discovery;
+    private final long patienceNanos;
+    private volatile Verdict verdict = Verdict.of(Standing.ASK_LEADER);
+    private volatile @Nullable Endpoint leader;
+    private volatile boolean isAsking;
+    private volatile boolean isLeaving;
+
+    /// Confined to the thread that ticks.
+    private long servedNanos = System.nanoTime();
+
+    /// @param silence the longest election timeout
+    public Enrolment(
+            Peer self,
+            ClusterView view,
+            Autopilot autopilot,
+            Links links,
+            Discovery discovery,
+            Duration silence) {
+        this.self = self;
+        this.view = view;
+        this.autopilot = autopilot;
+        this.links = links;
+        this.discovery = discovery;
+        this.patienceNanos = silence.toNanos();
+    }
+
+    /// Asks to join if that may be needed. Called periodically by one thread.
+    public void tick() {
+        long now = System.nanoTime();
+        boolean isIn = view.isMember();
+        if (isIn && (view.isLeading() || view.otherLeader().isPresent())) {
+            servedNanos = now;
+            verdict = Verdict.of(Standing.IN);
+        } else if (!isAsking && !isLeaving && (!isIn || now - servedNanos > patienceNanos)) {
+            isAsking = true;
+            Thread.startVirtualThread(() -> {
+                try {
+                    verdict = ask(false);
+                    LockSupport.parkNanos(leader == null ? SEARCH_PAUSE_NANOS : PAUSE_NANOS);
+                } finally {
+                    isAsking = false;
+                }
+            });
+        }
+    }
+
+    /// Whether an operator has removed this member.
+    public boolean isRemoved() {
+        return verdict.standing() == Standing.REMOVED;
+    }
+
+    /// The reason why the leader does not let this member join, if it does not.
+    public Optional<String> refusal() {
+        Verdict last = verdict;
+        return last.standing() == Standing.REFUSED
+                ? Optional.of("the leader does not admit " + self + ": " + last.detail())
+                : Optional.empty();
+    }
+
+    /// Waits until the cluster has handed this member's leadership and vote to others.
+    ///
+    /// @param isHopeless whether no majority answers
+    public void leave(BooleanSupplier isHopeless) {
+        isLeaving = true;
+        long end = System.nanoTime() + LEAVE_LIMIT.toNanos();
+        Standing last;
+        while ((last = ask(true).standing()) != Standing.OUT) {
+            if (last == Standing.REFUSED
+                    || (last == Standing.ASK_LEADER && leader == null && isHopeless.getAsBoolean())
+                    || System.nanoTime() > end
+                    || Thread.currentThread().isInterrupted()) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Member {0} stops without having left, since no majority or no successor was ready."
+                                + " Keep its data.dir until the cluster has replaced it.",
+                        self.id());
+                return;
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    private Verdict ask(boolean leaves) {
+        if (view.leads().isPresent()) {
+            return autopilot.answer(self, leaves);
+        }
+        byte[] request =
+                Json.bytes(
+                        Json.object()
+                                .put("do", REQUEST)
+                                .put("address", self.address().toString())
+                                .put("leaving", leaves));
+        Set<Endpoint> places = places();
+        leader = null;
+        CompletableFuture<Verdict> found = new CompletableFuture<>();
+        CompletableFuture<?>[] calls =
+                places.stream()
+                        .map(place ->
+                                links.ask(place, PeerCall.MANAGE, request, CALL_LIMIT)
+                                        .thenAccept(it -> heard(place, Verdict.read(it), found)))
+                        .toArray(CompletableFuture[]::new);
+        var unused =
+                CompletableFuture.allOf(calls)
+                        .whenComplete(
+                                (all, failure) -> found.complete(Verdict.of(Standing.ASK_LEADER)));
+        return found.join();
+    }
+
+    /// The leader if one is known, and otherwise every address.
+    private Set<Endpoint> places() {
+        Set<Endpoint> places = new HashSet<>();
+        Optional.ofNullable(leader).ifPresent(places::add);
+        view.otherLeader().map(Peer::address).ifPresent(places::add);
+        if (places.isEmpty()) {
+            places.addAll(discovery.endpoints());
+            view.others().forEach(it -> places.add(it.address()));
+        }
+        places.remove(self.address());
+        return places;
+    }
+
+    private void heard(Endpoint from, Verdict reply, CompletableFuture<Verdict> found) {
+        if (reply.standing() != Standing.ASK_LEADER) {
+            leader = from;
+            found.complete(reply);
+        } else if (!reply.detail().isEmpty() && leader == null) {
+            leader = Endpoint.parse("the leader's address", reply.detail());
+        }
+    }
+}

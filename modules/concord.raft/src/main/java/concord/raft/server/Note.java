@@ -1,0 +1,72 @@
+package concord.raft.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.Quorum;
+import concord.raft.form.Json;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+
+/// What the autopilot records with a configuration, so that it changes atomically with the members
+/// and reaches every log and snapshot.
+///
+/// It travels as JSON in the first voter's address for data streams, which Concord does not use.
+///
+/// @param removed the members that an operator removed, oldest first
+/// @param decision the autopilot's last change
+public record Note(List<String> removed, Optional<Quorum.Decision> decision) {
+
+    private static final Note NONE = new Note(List.of(), Optional.empty());
+    private static final int REMOVED_MAX = 100;
+
+    static Note in(List<RaftPeer> voters) {
+        return voters.stream()
+                .map(RaftPeer::getDataStreamAddress)
+                .filter(text -> text != null && !text.isEmpty())
+                .findAny()
+                .map(text -> read(Json.read(text.getBytes(StandardCharsets.UTF_8))))
+                .orElse(NONE);
+    }
+
+    private static Note read(JsonNode json) {
+        Instant time = Instant.ofEpochMilli(json.path("timeMillis").asLong());
+        return new Note(
+                json.path("removed").valueStream().map(JsonNode::asText).toList(),
+                Optional.ofNullable(json.path("reason").textValue())
+                        .map(reason -> new Quorum.Decision(time, reason)));
+    }
+
+    List<RaftPeer> attachTo(List<RaftPeer> voters) {
+        if (equals(NONE)) {
+            return voters;
+        }
+        ObjectNode json = Json.object();
+        removed.forEach(json.putArray("removed")::add);
+        decision.ifPresent(
+                it -> json.put("timeMillis", it.time().toEpochMilli()).put("reason", it.reason()));
+        List<RaftPeer> all = new ArrayList<>(voters);
+        all.set(
+                0,
+                RaftPeer.newBuilder(all.getFirst()).setDataStreamAddress(json.toString()).build());
+        return all;
+    }
+
+    /// A copy that keeps one more member out.
+    public Note removing(String id) {
+        return new Note(
+                Stream.concat(removed.stream(), Stream.of(id))
+                        .skip(Math.max(0, removed.size() + 1 - REMOVED_MAX))
+                        .toList(),
+                decision);
+    }
+
+    /// A copy with a newer decision.
+    public Note deciding(Quorum.Decision next) {
+        return new Note(removed, Optional.of(next));
+    }
+}
