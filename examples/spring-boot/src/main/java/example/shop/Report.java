@@ -1,5 +1,6 @@
 package example.shop;
 
+import java.time.Instant;
 import concord.core.Range;
 import concord.core.Store;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -10,6 +11,8 @@ import org.springframework.stereotype.Component;
 @Component
 class Report {
 
+    private static final System.Logger LOG = System.getLogger(Report.class.getName());
+
     private final Store store;
 
     Report(Store store) {
@@ -17,8 +20,12 @@ class Report {
     }
 
     @Scheduled(fixedDelayString = "1s")
-    @SchedulerLock(name = "report", lockAtLeastFor = "1h")
+    @SchedulerLock(
+            name = "report",
+            lockAtLeastFor = "${report.period:1h}",
+            lockAtMostFor = "${report.period:1h}")
     public void write() {
+        LOG.log(System.Logger.Level.INFO, "Writing the report of " + Instant.now());
         store.put("report", store.count(Range.prefix("stock/")));
     }
 }

@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,8 +98,7 @@ class SamplesIT {
 
     @Test
     void twoSpringBootInstancesCooperateAndOneOutlivesTheOther() throws Exception {
-        Path project = copy("examples/spring-boot", "spring");
-        run("mvn -q package", project);
+        Path project = shop();
         String members = Shop.members("first", "second", "third");
         var settings = new HashMap<>(Shop.settings(project, "third", members));
         settings.put("metrics.enabled", "false");
@@ -132,6 +133,58 @@ class SamplesIT {
             second.await("GET /actuator/metrics/concord.ready", "\"value\":1");
             assertContains("(?s)Graceful shutdown complete.*second: close", second.stop());
         }
+    }
+
+    /// `-Dshop.instances=20` grows it further.
+    @Test
+    @Timeout(1200)
+    void springBootInstancesComeAndGoAndTheirJobRunsOnceInAPeriod() throws Exception {
+        try (ShopDeployment shops = new ShopDeployment(shop())) {
+            shops.start(3);
+            shops.instances().getFirst().call("PUT /stock/tea?count=3");
+            shops.stop(shops.instances().subList(0, 1)); // rolling
+            shops.start(1);
+            shops.kill(follower(shops));
+            List<Shop> blue = shops.instances();
+            while (shops.instances().size() < Integer.getInteger("shop.instances", 4)) {
+                shops.start(2);
+            }
+            shops.stop(blue);
+            shops.stop(shops.instances().subList(1, shops.instances().size()));
+
+            Shop last = shops.instances().getFirst();
+            assertContains("\"count\":3", last.call("GET /stock/tea"));
+            assertEquals("done", last.call("POST /stocktaking?seconds=0"));
+            shops.stop(List.of(last));
+            assertFalse(shops.logs().contains("without having left"), shops::logs);
+            List<Instant> runs = shops.runs();
+            assertTrue(runs.size() > 3, shops::logs);
+            // ShedLock's period begins before the lock is written, which a new leader delays.
+            Duration least = ShopDeployment.PERIOD.dividedBy(2);
+            for (int i = 1; i < runs.size(); i++) {
+                assertTrue(runs.get(i - 1).plus(least).isBefore(runs.get(i)), runs::toString);
+            }
+        }
+    }
+
+    /// An instance that follows, once all three vote.
+    private static Shop follower(ShopDeployment shops) {
+        shops.instances()
+                .getLast()
+                .await("GET /actuator/health/concord", "\"role\":\"(follower|leader)");
+        return shops.instances().stream()
+                .filter(it ->
+                        it.call("GET /actuator/health/concord").contains("\"role\":\"follower"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Path shop() throws Exception {
+        Path project = directory.resolve("spring");
+        if (!Files.exists(project)) {
+            run("mvn -q package", copy("examples/spring-boot", "spring"));
+        }
+        return project;
     }
 
     private static long reports(Store store) {

@@ -62,21 +62,30 @@ final class Shop implements AutoCloseable {
     }
 
     static Shop start(Path project, String node, String members) {
+        return start(project, List.of(), settings(project, node, members), Map.of());
+    }
+
+    /// @param options the JVM's
+    /// @param settings Concord's, without their prefix
+    static Shop start(
+            Path project,
+            List<String> options,
+            Map<String, String> settings,
+            Map<String, String> environment) {
         int port = FreePorts.find(1).getFirst();
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-jar",
-                                "target/shop.jar",
-                                "--server.port=" + port,
-                                "--logging.level.org.apache.ratis.server.RaftServer=DEBUG",
-                                "--concord.locks.ttl=5s"));
-        settings(project, node, members)
-                .forEach((name, value) -> arguments.add("--concord." + name + "=" + value));
+        List<String> arguments = new ArrayList<>(options);
+        arguments.addAll(
+                List.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-jar",
+                        "target/shop.jar",
+                        "--server.port=" + port,
+                        "--logging.level.org.apache.ratis.server.RaftServer=DEBUG",
+                        "--concord.locks.ttl=5s"));
+        settings.forEach((name, value) -> arguments.add("--concord." + name + "=" + value));
         Path java = jdk21().resolve("bin/java");
-        return new Shop(ServerProcess.run(java, project, Map.of(), arguments), port);
+        return new Shop(ServerProcess.run(java, project, environment, arguments), port);
     }
 
     /// Sends a request without waiting for the body of its response.
@@ -104,8 +113,9 @@ final class Shop implements AutoCloseable {
                 () -> Pattern.compile(pattern).matcher(answer.get()).find());
     }
 
-    void kill() {
-        process.kill().end();
+    /// Kills the instance and returns its log.
+    String kill() {
+        return process.kill().end().out();
     }
 
     /// Shuts the instance down and returns its log.
