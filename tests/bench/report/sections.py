@@ -107,6 +107,24 @@ def application(run):
     return f"{table(['Measure', 'Result'], rows)}\n\nMedians of the three applications in {few} rounds."
 
 
+@section("curl", "go", image=True)
+def instances(run):
+    few, sizes = min(run.rounds, 3), (3, 7, 20)
+    out = run("instances", few)
+
+    def row(label, load, field, text=micros):
+        return [label, *("" if size == 3 and "learner" in load else text(out.median(field, load=load, instances=str(size)))
+                         for size in sizes)]
+
+    rows = [row("put at the leader, p50", "put/leader", "p50us"), row("put at the leader, p99", "put/leader", "p99us"),
+            row("the leader's CPU time for that put", "put/leader", "cpuus"),
+            row("put at a learner, p50", "put/learner", "p50us"),
+            row("linearizable get at a learner, p50", "get/learner", "p50us"),
+            row("`eventual` get at a learner, p50", "local/learner", "p50us"),
+            row("the idle leader, % of a core", "idle", "percent", "{:.1f}".format)]
+    return f"{table(['Measure', *(f'{size} instances' for size in sizes)], rows)}\n\nMedians of {few} rounds."
+
+
 @section("curl", "etcd", "go", image=True)
 def etcd(run):
     targets = {"concord": "Concord", "etcd": etcd_version(), "limit": "limit of the benchmark"}
