@@ -32,6 +32,7 @@ public final class Setting<T> {
     private final Function<String, T> parser;
     private final Predicate<T> check;
     private final Function<T, String> format;
+    private final boolean isSecret;
 
     private Setting(
             String name,
@@ -49,7 +50,8 @@ public final class Setting<T> {
                 format.apply(defaultValue),
                 parser,
                 check,
-                format);
+                format,
+                false);
     }
 
     private Setting(
@@ -60,7 +62,8 @@ public final class Setting<T> {
             String defaultText,
             Function<String, T> parser,
             Predicate<T> check,
-            Function<T, String> format) {
+            Function<T, String> format,
+            boolean isSecret) {
         this.name = name;
         this.description = description;
         this.allowed = allowed;
@@ -69,6 +72,7 @@ public final class Setting<T> {
         this.parser = parser;
         this.check = check;
         this.format = format;
+        this.isSecret = isSecret;
     }
 
     /// Defines a string setting that must match `pattern`.
@@ -174,7 +178,8 @@ public final class Setting<T> {
                 defaultText,
                 parser,
                 size.check,
-                size.format);
+                size.format,
+                false);
     }
 
     /// A copy whose default is `auto`, which stands for this default after an adjustment.
@@ -188,7 +193,14 @@ public final class Setting<T> {
                 "auto",
                 text -> text.equalsIgnoreCase("auto") ? value : parser.apply(text),
                 check,
-                format);
+                format,
+                isSecret);
+    }
+
+    /// Returns a copy whose errors do not show the value.
+    public Setting<T> secret() {
+        return new Setting<>(
+                name, description, allowed, defaultValue, defaultText, parser, check, format, true);
     }
 
     /// Defines a duration setting, such as `5s`, from `min` to `max`.
@@ -307,8 +319,7 @@ public final class Setting<T> {
                 return value;
             }
         } catch (Typed.UnclearException e) {
-            throw new ConcordException.InvalidRequest(
-                    name + " is '" + Typed.shown(text) + "'; " + e.getMessage(), e);
+            throw new ConcordException.InvalidRequest(quoted(text) + "; " + e.getMessage(), e);
         } catch (IllegalArgumentException | ArithmeticException e) {
             // rejected below, quoting the original input
         }
@@ -326,8 +337,11 @@ public final class Setting<T> {
     }
 
     private ConcordException.InvalidRequest refused(String text) {
-        return new ConcordException.InvalidRequest(
-                name + " is '" + Typed.shown(text) + "'; it must be " + allowed);
+        return new ConcordException.InvalidRequest(quoted(text) + "; it must be " + allowed);
+    }
+
+    private String quoted(String text) {
+        return name + (isSecret ? " is invalid" : " is '" + Typed.shown(text) + "'");
     }
 
     @Override

@@ -4,6 +4,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.peer.Peer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Validates incoming datagrams and records the authenticated members. Not thread-safe.
@@ -19,7 +20,7 @@ final class AnnouncementReceiver {
     private final String cluster;
     private final Peer self;
     private final long instance;
-    private final AnnouncementFormat format;
+    private final List<AnnouncementFormat> formats;
     private final Surroundings surroundings;
     private final DiscoveredMembers members;
     private final System.Logger log;
@@ -28,7 +29,7 @@ final class AnnouncementReceiver {
     /// @param cluster the name of the cluster whose announcements are accepted
     /// @param self this member
     /// @param instance the instance number in this member's own announcements
-    /// @param format verifies signatures
+    /// @param formats verify signatures, one for each secret
     /// @param surroundings clocks
     /// @param members receives the authenticated members
     /// @param log receives a line for each newly discovered member
@@ -36,14 +37,14 @@ final class AnnouncementReceiver {
             String cluster,
             Peer self,
             long instance,
-            AnnouncementFormat format,
+            List<AnnouncementFormat> formats,
             Surroundings surroundings,
             DiscoveredMembers members,
             System.Logger log) {
         this.cluster = cluster;
         this.self = self;
         this.instance = instance;
-        this.format = format;
+        this.formats = formats;
         this.surroundings = surroundings;
         this.members = members;
         this.log = log;
@@ -59,7 +60,7 @@ final class AnnouncementReceiver {
         if (!announcement.cluster().equals(cluster)) {
             return Verdict.OTHER_CLUSTER; // checked first: it may use another secret
         }
-        if (!format.isSigned(datagram)) {
+        if (formats.stream().noneMatch(it -> it.isSigned(datagram))) {
             return Verdict.FORGED;
         }
         if (announcement.instance() == instance) {

@@ -16,6 +16,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,7 +41,7 @@ final class MulticastDiscovery implements Discovery {
     private final String cluster;
     private final Peer self;
     private final Surroundings surroundings;
-    private final AnnouncementFormat format;
+    private final List<AnnouncementFormat> formats;
     private final MulticastLink link;
     private final Selector selector;
     private final SelectionKey readable;
@@ -58,7 +59,7 @@ final class MulticastDiscovery implements Discovery {
     private MulticastDiscovery(
             String cluster,
             Peer self,
-            String secret,
+            List<String> secrets,
             MulticastLink link,
             Selector selector,
             Surroundings surroundings)
@@ -66,7 +67,7 @@ final class MulticastDiscovery implements Discovery {
         this.cluster = cluster;
         this.self = self;
         this.surroundings = surroundings;
-        this.format = new AnnouncementFormat(secret);
+        this.formats = secrets.stream().map(AnnouncementFormat::new).toList();
         this.link = link;
         this.selector = selector;
         this.readable = link.channel().register(selector, SelectionKey.OP_READ);
@@ -74,14 +75,18 @@ final class MulticastDiscovery implements Discovery {
         this.refusals = new RejectionLog(LOG, surroundings::nanoTime);
         this.receiver =
                 new AnnouncementReceiver(
-                        cluster, self, instance, format, surroundings, members, LOG);
+                        cluster, self, instance, formats, surroundings, members, LOG);
         this.thread = Thread.ofPlatform().daemon().name("concord-multicast").unstarted(this::run);
     }
 
     /// Implements [concord.raft.discovery.MulticastProvider#open].
     static MulticastDiscovery open(
-            String group, String cluster, Peer self, String secret, Surroundings surroundings) {
-        if (secret.isEmpty()) {
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            Surroundings surroundings) {
+        if (secrets.isEmpty()) {
             throw new ConcordException.InvalidRequest(
                     "cluster.discovery is multicast but cluster.secret is not set;"
                             + " set it to the same value on all members, for example the output"
@@ -91,7 +96,7 @@ final class MulticastDiscovery implements Discovery {
         try {
             MulticastDiscovery discovery =
                     new MulticastDiscovery(
-                            cluster, self, secret, link, Selector.open(), surroundings);
+                            cluster, self, secrets, link, Selector.open(), surroundings);
             discovery.start();
             return discovery;
         } catch (IOException e) {
@@ -115,7 +120,7 @@ final class MulticastDiscovery implements Discovery {
     }
 
     private void start() {
-        if (link.send(this::announcement) == 0) {
+        if (!send()) {
             ConcordException.OpenFailed failure = link.noInterface();
             release();
             throw failure;
@@ -129,7 +134,18 @@ final class MulticastDiscovery implements Discovery {
         thread.start();
     }
 
-    private byte[] announcement() {
+    /// Announces this member once with each secret.
+    ///
+    /// @return whether any interface has taken it
+    private boolean send() {
+        int sent = 0;
+        for (AnnouncementFormat format : formats) {
+            sent += link.send(() -> announcement(format));
+        }
+        return sent > 0;
+    }
+
+    private byte[] announcement(AnnouncementFormat format) {
         return format.write(
                 new Announcement(
                         cluster, self, surroundings.wallClock().millis(), instance, sequence++));
@@ -177,7 +193,7 @@ final class MulticastDiscovery implements Discovery {
             if (join) {
                 link.joinInterfaces();
             }
-            if (link.send(this::announcement) > 0) {
+            if (send()) {
                 failing = false;
             } else {
                 failed(String.valueOf(link.noInterface().getMessage()));

@@ -4,6 +4,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.discovery.Discovery;
 import concord.raft.discovery.MulticastProvider;
 import concord.raft.peer.Peer;
+import java.util.List;
 
 /// Plugs multicast discovery into the Raft engine.
 public final class SignedMulticastProvider implements MulticastProvider {
@@ -13,7 +14,11 @@ public final class SignedMulticastProvider implements MulticastProvider {
 
     @Override
     public Discovery open(
-            String group, String cluster, Peer self, String secret, Surroundings surroundings) {
-        return MulticastDiscovery.open(group, cluster, self, secret, surroundings);
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            Surroundings surroundings) {
+        return MulticastDiscovery.open(group, cluster, self, secrets, surroundings);
     }
 }

@@ -8,6 +8,7 @@ import concord.raft.peer.Peer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -27,7 +28,13 @@ class AnnouncementReceiverTest {
     private final RecordedLog log = new RecordedLog();
     private final AnnouncementReceiver receiver =
             new AnnouncementReceiver(
-                    "concord", new Peer("n1", ONE), OWN_INSTANCE, format, clock, members, log);
+                    "concord",
+                    new Peer("n1", ONE),
+                    OWN_INSTANCE,
+                    List.of(format),
+                    clock,
+                    members,
+                    log);
     private long sequence;
 
     @Test

@@ -16,6 +16,7 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -47,6 +48,18 @@ class MulticastDiscoveryTest {
             await(() -> one.endpoints().equals(Set.of(ONE, TWO)));
             await(() -> two.endpoints().equals(Set.of(ONE, TWO)));
             assertEquals(Set.of(THREE), stranger.endpoints());
+        }
+    }
+
+    @Test
+    void aMemberWithTwoSecretsFindsAndIsFoundByThoseWithEither() {
+        String next = "the-next-secret-of-the-test";
+        try (Discovery old = open("n1", ONE, SECRET);
+                Discovery both = open("n2", TWO, next, SECRET);
+                Discovery rotated = open("n3", THREE, next)) {
+            await(() -> both.endpoints().equals(Set.of(ONE, TWO, THREE)));
+            await(() -> old.endpoints().equals(Set.of(ONE, TWO)));
+            await(() -> rotated.endpoints().equals(Set.of(TWO, THREE)));
         }
     }
 
@@ -112,7 +125,7 @@ class MulticastDiscoveryTest {
     @Test
     void theSecretIsRequired() {
         String message =
-                refusal(ConcordException.InvalidRequest.class, group(), new Peer("n1", ONE), "");
+                refusal(ConcordException.InvalidRequest.class, group(), new Peer("n1", ONE));
         assertTrue(message.contains("cluster.secret is not set"), message);
     }
 
@@ -153,18 +166,19 @@ class MulticastDiscoveryTest {
         return new Announcement("concord", new Peer(id, address), clock.millis(), 7, sequence);
     }
 
-    private Discovery open(String id, Endpoint address, String secret) {
-        return MulticastDiscovery.open(group(), "concord", new Peer(id, address), secret, clock);
+    private Discovery open(String id, Endpoint address, String... secrets) {
+        return MulticastDiscovery.open(
+                group(), "concord", new Peer(id, address), List.of(secrets), clock);
     }
 
     private String refusal(
-            Class<? extends ConcordException> type, String group, Peer self, String secret) {
+            Class<? extends ConcordException> type, String group, Peer self, String... secrets) {
         return String.valueOf(
                 assertThrows(
                                 type,
                                 () ->
                                         MulticastDiscovery.open(
-                                                group, "concord", self, secret, clock))
+                                                group, "concord", self, List.of(secrets), clock))
                         .getMessage());
     }
 

@@ -12,10 +12,15 @@ import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
 import concord.raft.tls.MemberFiles;
 import concord.raft.tls.MutualTls;
+import concord.raft.tls.SecretTls;
+import concord.tls.SharedSecret;
+import concord.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param self this member, at its advertised address
 public record NetworkSettings(Settings settings, Optional<MemberList> members, Peer self) {
 
+    private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long KEPT_LOG_MAX_BYTES = 64L << 20;
 
     /// Whether the member is standalone and opens no port.
@@ -50,6 +56,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     }
 
     public static NetworkSettings of(Settings settings) {
+        requireProtection(settings);
         String node = settings.get(Settings.NODE_ID);
         Optional<MemberList> members = members(settings);
         String advertised = settings.get(RaftSettings.ADVERTISE);
@@ -60,6 +67,37 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                                 ? members.get().self(node)
                                 : listening(settings, node);
         return new NetworkSettings(settings, members, self);
+    }
+
+    /// The autopilot admits every member that can connect.
+    private static void requireProtection(Settings settings) {
+        String host = settings.get(RaftSettings.HOST);
+        if (settings.get(RaftSettings.AUTOPILOT)
+                && secrets(settings).isEmpty()
+                && files(settings).isEmpty()
+                && !new Endpoint(host, settings.get(RaftSettings.PORT)).isLoopback()) {
+            throw new ConcordException.OpenFailed(
+                    "cluster.autopilot is on and raft.host is "
+                            + host
+                            + ", so anyone on the network could join and read all data; set"
+                            + " cluster.secret to the same value on all members, for example the"
+                            + " output of 'openssl rand -hex 32', or set raft.tls.*");
+        }
+    }
+
+    /// `cluster.secret` and `cluster.previous-secret`, which counts only beside the first.
+    private static List<String> secrets(Settings settings) {
+        return Stream.of(RaftSettings.SECRET, RaftSettings.PREVIOUS_SECRET)
+                .map(settings::get)
+                .takeWhile(secret -> !secret.isEmpty())
+                .toList();
+    }
+
+    private static Optional<TlsFiles> files(Settings settings) {
+        return MemberFiles.of(
+                settings.get(RaftSettings.TLS_CERT),
+                settings.get(RaftSettings.TLS_KEY),
+                settings.get(RaftSettings.TLS_CA));
     }
 
     static Optional<MemberList> members(Settings settings) {
@@ -140,7 +178,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                                     settings.get(RaftSettings.MULTICAST_GROUP),
                                     settings.get(Settings.CLUSTER_NAME),
                                     self,
-                                    settings.get(RaftSettings.SECRET),
+                                    secrets(settings),
                                     surroundings);
         };
     }
@@ -166,13 +204,17 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         }
     }
 
-    /// The TLS configuration between members, or null for plaintext.
+    /// The TLS configuration between members, or null for plaintext. A secret alone turns it on
+    /// only with the autopilot, since members of 0.1.0 have one for multicast and speak plaintext.
     public @Nullable GrpcTlsConfig tls(Surroundings surroundings) {
-        return MemberFiles.of(
-                        settings.get(RaftSettings.TLS_CERT),
-                        settings.get(RaftSettings.TLS_KEY),
-                        settings.get(RaftSettings.TLS_CA))
-                .map(files -> MutualTls.open(files, surroundings).forGrpc())
-                .orElse(null);
+        Optional<TlsFiles> files = files(settings);
+        if (files.isPresent()) {
+            return MutualTls.open(files.get(), surroundings).forGrpc();
+        }
+        List<String> secrets = secrets(settings);
+        return settings.get(RaftSettings.AUTOPILOT) && !secrets.isEmpty()
+                ? SecretTls.forGrpc(
+                        new SharedSecret(settings.get(Settings.CLUSTER_NAME), secrets), LOG)
+                : null;
     }
 }

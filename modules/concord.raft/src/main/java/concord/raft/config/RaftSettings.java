@@ -87,14 +87,20 @@ public final class RaftSettings {
                     "With cluster.discovery multicast: the group in which members"
                             + " announce themselves.");
 
-    /// `cluster.secret`: the shared secret that signs multicast announcements.
+    /// `cluster.secret`: the secret that all members share.
     static final Setting<String> SECRET =
-            text(
+            secret(
                     "cluster.secret",
-                    "\\S{16,256}",
-                    "16 to 256 characters without whitespace",
-                    "With cluster.discovery multicast: the secret that signs"
-                            + " announcements; the same on all members.");
+                    "The secret that all members share. With cluster.autopilot and without"
+                            + " raft.tls.*, it admits members and encrypts their traffic. It also"
+                            + " signs multicast announcements.");
+
+    /// `cluster.previous-secret`: the secret that is being replaced.
+    static final Setting<String> PREVIOUS_SECRET =
+            secret(
+                    "cluster.previous-secret",
+                    "The former cluster.secret, which stays valid while the members restart with"
+                            + " a new one.");
 
     /// `cluster.bootstrap-expect`: how many members form the cluster.
     static final Setting<Integer> BOOTSTRAP_EXPECT =
@@ -230,6 +236,7 @@ public final class RaftSettings {
                     DNS_NAME,
                     MULTICAST_GROUP,
                     SECRET,
+                    PREVIOUS_SECRET,
                     BOOTSTRAP_EXPECT,
                     JOIN_ONLY,
                     AUTOPILOT,
@@ -253,6 +260,11 @@ public final class RaftSettings {
             String name, String pattern, String allowed, String description) {
         return Setting.text(
                 name, "", Pattern.compile("(?:" + pattern + ")?"), allowed, description);
+    }
+
+    private static Setting<String> secret(String name, String description) {
+        return text(name, "\\S{16,256}", "16 to 256 characters without whitespace", description)
+                .secret();
     }
 
     /// An optional file setting; an empty path means unset.

@@ -4,6 +4,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.spi.Surroundings;
 import concord.raft.peer.Peer;
+import java.util.List;
 import java.util.ServiceLoader;
 
 /// The service that the optional module `concord.multicast` provides.
@@ -34,11 +35,15 @@ public interface MulticastProvider {
     /// @param group `cluster.multicast-group`: a multicast address and a port
     /// @param cluster `cluster.name`
     /// @param self this member, at its advertised address
-    /// @param secret `cluster.secret`
+    /// @param secrets `cluster.secret` and `cluster.previous-secret`, as far as they are set
     /// @param surroundings clocks
     /// @throws ConcordException.InvalidRequest if the secret is missing or the group is not a
     ///   multicast address
     /// @throws ConcordException.OpenFailed if this machine does not support multicast
     Discovery open(
-            String group, String cluster, Peer self, String secret, Surroundings surroundings);
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            Surroundings surroundings);
 }

@@ -1,0 +1,193 @@
+package concord.raft.tls;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.Value;
+import concord.core.spi.Surroundings;
+import concord.raft.RecordedLog;
+import concord.raft.config.NetworkSettings;
+import concord.raft.form.Introduction;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.PeerCall;
+import concord.testkit.FreePorts;
+import concord.tls.SharedSecret;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLException;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// TLS between members from `cluster.secret` alone.
+class SecretTlsTest {
+
+    private static final String OLD = "the-old-secret-of-the-test";
+    private static final String NEW = "the-new-secret-of-the-test";
+
+    private final RecordedLog log = new RecordedLog();
+    private final List<Integer> ports = FreePorts.find(2);
+
+    @TempDir Path directory;
+
+    private GrpcTlsConfig tls(String... secrets) {
+        return SecretTls.forGrpc(new SharedSecret("concord", List.of(secrets)), log);
+    }
+
+    private static void meet(GrpcTlsConfig server, GrpcTlsConfig client) throws SSLException {
+        Handshake.meet(Handshake.server(server), Handshake.client(client), "any.example.com");
+    }
+
+    @Test
+    void membersMeetOnlyIfTheyShareASecret() throws SSLException {
+        GrpcTlsConfig old = tls(OLD);
+        GrpcTlsConfig both = tls(NEW, OLD);
+        GrpcTlsConfig rotated = tls(NEW);
+        for (GrpcTlsConfig other : List.of(old, both, rotated)) {
+            meet(both, other);
+            meet(other, both);
+        }
+        assertThrows(SSLException.class, () -> meet(old, rotated));
+        assertThrows(SSLException.class, () -> meet(old, rotated));
+        assertEquals(
+                "WARNING The member at any.example.com:7000 has another cluster.secret or"
+                        + " cluster.name; both must be the same on all members.",
+                log.lines().getFirst());
+    }
+
+    @Test
+    void theServerChecksTheClientToo() throws IOException {
+        GrpcTlsConfig member = tls(OLD);
+        Authority other = new Authority("other");
+        var files = other.write(directory, other.sign("n2"));
+        var keys = MutualTls.open(files, Surroundings.REAL, log).keyManager();
+        var trust = member.getTrustManager().getTrustManager();
+
+        var refused =
+                assertThrows(
+                        SSLException.class,
+                        () -> meet(member, new GrpcTlsConfig(keys, trust, true)));
+        assertTrue(refused.toString().contains("cluster.secret"), refused::toString);
+        assertThrows(SSLException.class, () -> meet(member, new GrpcTlsConfig(keys, trust, false)));
+    }
+
+    @Test
+    void aMemberWithTheNextSecretJoinsAndRecoveryHearsIt() {
+        Settings first = settings(0, Map.of("cluster.secret", OLD));
+        Settings second =
+                settings(1, Map.of("cluster.secret", NEW, "cluster.previous-secret", OLD));
+        try (Concord one = Concord.open(first)) {
+            one.store().put("key", Value.of(1));
+            try (Concord two = Concord.open(second)) {
+                assertEquals(Value.of(1), two.store().get("key").orElseThrow().value());
+            }
+            assertThrows(CompletionException.class, this::greetInPlaintext);
+
+            Set<String> lost = Set.of(one.status().node());
+            var refused =
+                    assertThrows(
+                            ConcordException.ConditionFailed.class,
+                            () -> Concord.recover(second, lost));
+            assertTrue(refused.toString().contains(" answers at "), refused::toString);
+        }
+    }
+
+    @Test
+    void aMemberWithAWrongSecretStaysOutAndSaysWhy() {
+        try (Concord one = Concord.open(settings(0, Map.of("cluster.secret", OLD)))) {
+            Settings wrong =
+                    settings(1, Map.of("cluster.secret", NEW, "cluster.open-timeout", "2s"));
+            String why =
+                    assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(wrong))
+                            .toString();
+            assertTrue(why.contains("has another cluster.secret"), why);
+            assertFalse(why.contains(NEW), why);
+            assertEquals(1, one.cluster().members().size());
+        }
+    }
+
+    /// Members of 0.1.0 have a secret for multicast only.
+    @Test
+    void withoutTheAutopilotAMemberWithASecretSpeaksPlaintext() {
+        Settings settings =
+                settings(0, Map.of("cluster.secret", OLD, "cluster.autopilot", "false"));
+        try (Concord _ = Concord.open(settings)) {
+            assertEquals("n0", greetInPlaintext().node());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.0.0", "::", "192.0.2.1"})
+    void theAutopilotOffLoopbackNeedsASecret(String host) {
+        Settings open = settings(0, Map.of("raft.host", host, "cluster.previous-secret", OLD));
+        var refused =
+                assertThrows(ConcordException.OpenFailed.class, () -> NetworkSettings.of(open));
+        assertTrue(refused.toString().contains("set cluster.secret"), refused::toString);
+
+        Settings closed = settings(0, Map.of("raft.host", host, "cluster.secret", OLD));
+        assertNotNull(NetworkSettings.of(closed));
+    }
+
+    @Test
+    void certificatesTakePrecedenceAndLoopbackNeedsNeither() throws IOException {
+        assertNull(NetworkSettings.of(settings(0, Map.of())).tls(Surroundings.REAL));
+
+        Map<String, String> texts = new HashMap<>(new Authority("ca").settings(directory, "n0"));
+        texts.put("raft.host", "192.0.2.1");
+        assertNotNull(NetworkSettings.of(settings(0, texts)));
+        texts.put("cluster.secret", OLD);
+        GrpcTlsConfig tls =
+                requireNonNull(NetworkSettings.of(settings(0, texts)).tls(Surroundings.REAL));
+        assertFalse(tls.getTrustManager().getTrustManager() instanceof SecretTls);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster.secret", "cluster.previous-secret"})
+    void anInvalidSecretIsNotShown(String name) {
+        var refused =
+                assertThrows(
+                        ConcordException.InvalidRequest.class,
+                        () -> Settings.parse(Map.of(name, "a secret with spaces")));
+        assertEquals(
+                name + " is invalid; it must be 16 to 256 characters without whitespace",
+                refused.getMessage());
+    }
+
+    private Introduction greetInPlaintext() {
+        try (Links links = new Links("other", () -> "", null, 1 << 20)) {
+            Endpoint first = new Endpoint("127.0.0.1", ports.getFirst());
+            return Introduction.read(
+                    links.ask(first, PeerCall.HELLO, new byte[0], Duration.ofSeconds(20)).join());
+        }
+    }
+
+    private Settings settings(int number, Map<String, String> more) {
+        Map<String, String> texts = new HashMap<>();
+        texts.put("node.id", "n" + number);
+        texts.put("data.dir", directory.resolve("n" + number).toString());
+        texts.put("raft.port", ports.get(number).toString());
+        texts.put("raft.advertise", "127.0.0.1:" + ports.get(number));
+        texts.put("cluster.members", "n0@127.0.0.1:" + ports.getFirst());
+        texts.put("cluster.autopilot", "true");
+        texts.put("cluster.open-timeout", "60s");
+        texts.putAll(more);
+        return Settings.parse(texts);
+    }
+}
