@@ -211,6 +211,14 @@ public final class Settings {
                     36_500,
                     "How many days backups are kept, regardless of their number.");
 
+    /// `backup.restore-if-empty`: whether a new store starts from the newest backup.
+    public static final Setting<Boolean> BACKUP_RESTORE_IF_EMPTY =
+            Setting.flag(
+                    "backup.restore-if-empty",
+                    false,
+                    "A store that has never been written restores the newest backup in backup.dir"
+                            + " before it opens. Set it on all members.");
+
     private static final List<Setting<?>> CORE =
             List.of(
                     NODE_ID,
@@ -233,7 +241,8 @@ public final class Settings {
                     BACKUP_DIR,
                     BACKUP_INTERVAL,
                     BACKUP_KEEP_COUNT,
-                    BACKUP_KEEP_DAYS);
+                    BACKUP_KEEP_DAYS,
+                    BACKUP_RESTORE_IF_EMPTY);
 
     private final Map<String, Object> values;
 

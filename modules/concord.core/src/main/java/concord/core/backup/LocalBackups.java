@@ -18,6 +18,7 @@ import concord.core.spi.Event;
 import concord.core.spi.MemoryBounds;
 import concord.core.store.Calls;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -144,6 +145,15 @@ public final class LocalBackups implements Backups {
         }
     }
 
+    /// Returns a backup of a store that is small enough to need no file.
+    byte[] bytes() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (BackupImage image = image()) {
+            BackupFormat.write(image, about(image, clock.instant()), out);
+        }
+        return out.toByteArray();
+    }
+
     private BackupFormat.About about(BackupImage image, Instant now) {
         return new BackupFormat.About(
                 now,
@@ -213,11 +223,18 @@ public final class LocalBackups implements Backups {
     }
 
     private Restored restore(Path file, Backup backup) throws IOException {
-        long start = System.nanoTime();
         requireRoom(file);
+        return send(file, backup, () -> {});
+    }
+
+    /// Restores a verified file for which there is room.
+    ///
+    /// @param check as for [Restoration#run]
+    Restored send(Path file, Backup backup, Runnable check) throws IOException {
+        long start = System.nanoTime();
         Reply.Counted done;
         try (InputStream in = Files.newInputStream(file)) {
-            done = new Restoration(calls, backup.bytes()).run(in);
+            done = new Restoration(calls, backup.bytes()).run(in, check);
         }
         events.accept(
                 new Event.BackupRestored(
@@ -231,7 +248,7 @@ public final class LocalBackups implements Backups {
     }
 
     /// @throws ConcordException.Overloaded if the restore would exceed the store's memory limit
-    private void requireRoom(Path file) throws IOException {
+    void requireRoom(Path file) throws IOException {
         MemoryBounds bounds = calls.engine().bounds(MemoryBounds.of(settings));
         long bytes;
         try {

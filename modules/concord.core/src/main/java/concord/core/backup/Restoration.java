@@ -38,7 +38,9 @@ final class Restoration {
     }
 
     /// Restores a file that was checked before.
-    Reply.Counted run(InputStream file) throws IOException {
+    ///
+    /// @param check runs before each later step, while no other restore can, and aborts by throwing
+    Reply.Counted run(InputStream file, Runnable check) throws IOException {
         Reply begun = calls.write(new RestoreCommand.Begin(id, size), reply -> reply, PATIENCE);
         if (!(begun instanceof Reply.Done)) {
             throw new ConcordException.Internal(
@@ -46,6 +48,7 @@ final class Restoration {
         }
         try {
             for (long offset = 0; offset < size; ) {
+                check.run();
                 byte[] piece = file.readNBytes(PIECE_BYTES);
                 if (piece.length == 0) {
                     throw new ConcordException.InvalidRequest(
@@ -59,6 +62,7 @@ final class Restoration {
                         PATIENCE);
                 offset += piece.length;
             }
+            check.run();
             return calls.write(
                     new RestoreCommand.Commit(id), reply -> (Reply.Counted) reply, COMMIT_PATIENCE);
         } catch (IOException | RuntimeException | Error e) {

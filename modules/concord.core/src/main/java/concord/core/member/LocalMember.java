@@ -11,6 +11,7 @@ import concord.core.Status;
 import concord.core.auth.Access;
 import concord.core.auth.Token;
 import concord.core.backup.BackupSchedule;
+import concord.core.backup.FirstRestore;
 import concord.core.backup.LocalBackups;
 import concord.core.command.Command;
 import concord.core.face.AccessFace;
@@ -114,6 +115,15 @@ public final class LocalMember implements AutoCloseable {
                         Release.version(),
                         observers::on,
                         surroundings.wallClock());
+        if (settings.get(Settings.BACKUP_RESTORE_IF_EMPTY)) {
+            try { // before anything can write to the store or back it up
+                new FirstRestore(backups, calls, machine, settings, System.getLogger("concord"))
+                        .run();
+            } catch (RuntimeException | Error e) {
+                closeStore();
+                throw e;
+            }
+        }
         this.schedule = new BackupSchedule(backups, engine, settings, observers::on, surroundings);
         this.local =
                 new LocalHandler(
@@ -315,6 +325,10 @@ public final class LocalMember implements AutoCloseable {
     public void close() {
         rootToken.ifPresent(RootToken::close);
         schedule.close();
+        closeStore();
+    }
+
+    private void closeStore() {
         watches.close();
         ticker.close();
         engine.close();

@@ -1,0 +1,199 @@
+package concord.core.backup;
+
+import concord.core.Backup;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Role;
+import concord.core.Settings;
+import concord.core.command.Codec;
+import concord.core.machine.StoreMachine;
+import concord.core.request.Context;
+import concord.core.store.Calls;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Implements `backup.restore-if-empty`: holds up the opening of a member until its store has a
+/// revision, and meanwhile tries to restore the newest backup.
+///
+/// All members try, and the log admits one restore at a time. A member goes on with its own only if
+/// the store is still at revision 0, so none overwrites another's. Without a backup, the empty
+/// store itself is restored, so that the decision to start empty takes part in the same race.
+public final class FirstRestore {
+
+    private static final long PAUSE_MILLIS = 20;
+    private static final int PAUSES_PER_ATTEMPT = 50;
+    private static final long SAY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// A setting of the engine, which may not be linked.
+    private static final String OPEN_TIMEOUT = "cluster.open-timeout";
+
+    @FunctionalInterface
+    private interface Attempt {
+        void run() throws IOException;
+    }
+
+    private final LocalBackups backups;
+    private final Calls calls;
+    private final StoreMachine machine;
+    private final Settings settings;
+    private final System.Logger log;
+    private final String cluster;
+    private final Path directory;
+    private final long begunNanos = System.nanoTime();
+    private long saidNanos = begunNanos;
+
+    /// @param log is told of an empty start, and what the member waits for
+    public FirstRestore(
+            LocalBackups backups,
+            Calls calls,
+            StoreMachine machine,
+            Settings settings,
+            System.Logger log) {
+        this.backups = backups;
+        this.calls = calls;
+        this.machine = machine;
+        this.settings = settings;
+        this.log = log;
+        this.cluster = settings.get(Settings.CLUSTER_NAME);
+        this.directory = settings.backupDirectory();
+    }
+
+    /// Returns once the store has a revision.
+    ///
+    /// @throws ConcordException.OpenFailed if the backup cannot be restored
+    public void run() {
+        String subject = "the backups";
+        try {
+            repeat(() -> calls.awaitBarrier(Context.of(settings).reading(Consistency.STRONG)));
+            if (!isEmpty()) {
+                return;
+            }
+            Optional<String> name = newest();
+            if (name.isEmpty()) {
+                repeat(this::startEmpty);
+                return;
+            }
+            subject = name.get();
+            Path file = directory.resolve(subject);
+            Backup backup = backups.verify(subject);
+            backups.requireRoom(file);
+            repeat(() -> {
+                requireNewHistory();
+                backups.send(file, backup, this::requireEmpty);
+            });
+        } catch (ConcordException.OpenFailed e) {
+            throw e;
+        } catch (IOException | ConcordException e) {
+            if (isEmpty()) {
+                throw new ConcordException.OpenFailed(
+                        "backup.restore-if-empty cannot use "
+                                + subject
+                                + " in "
+                                + directory
+                                + ": "
+                                + (e instanceof IOException ? e.toString() : e.getMessage())
+                                + ". Correct that, or move a damaged file away to restore the one before it",
+                        e);
+            }
+        }
+    }
+
+    private boolean isEmpty() {
+        return machine.counts().revision() == 0;
+    }
+
+    /// Goes by the time in the name, which a damaged file still has. Such a file may be this
+    /// cluster's.
+    private Optional<String> newest() throws IOException {
+        if (!Files.isDirectory(directory) && !Files.notExists(directory)) {
+            throw new NotDirectoryException(directory.toString());
+        }
+        return backups.list().stream()
+                .filter(it -> it.problem().isPresent() || it.cluster().equals(cluster))
+                .map(Backup::name)
+                .max(Comparator.naturalOrder());
+    }
+
+    private void startEmpty() throws IOException {
+        requireNewHistory();
+        byte[] blank = backups.bytes();
+        new Restoration(calls, blank.length)
+                .run(new ByteArrayInputStream(blank), this::requireEmpty);
+        log.log(
+                Level.INFO,
+                "There is no backup of cluster "
+                        + cluster
+                        + " in "
+                        + directory
+                        + ", so the store starts empty.");
+    }
+
+    private void requireEmpty() {
+        if (!isEmpty()) {
+            throw new ConcordException.ConditionFailed("another member was first");
+        }
+    }
+
+    /// In older formats, a restore would repeat the lost revisions.
+    private void requireNewHistory() {
+        int format = calls.engine().commandFormat();
+        if (format != 0 && format < Codec.BOUNDED_FORMAT) {
+            throw new ConcordException.Unavailable(
+                    "a member has not answered yet, or needs an upgrade");
+        }
+    }
+
+    /// Repeats an attempt until it succeeds or the store has a revision.
+    private void repeat(Attempt attempt) throws IOException {
+        while (isEmpty()) {
+            try {
+                attempt.run();
+                return;
+            } catch (ConcordException.ConditionFailed
+                    | ConcordException.NotFound
+                    | ConcordException.Timeout
+                    | ConcordException.Unavailable e) {
+                pause(e);
+            }
+        }
+    }
+
+    private void pause(ConcordException why) {
+        try {
+            for (int i = 0; i < PAUSES_PER_ATTEMPT && isEmpty(); i++) {
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.OpenFailed("interrupted while opening", e);
+        }
+        long now = System.nanoTime();
+        String waiting = "Waiting for backup.restore-if-empty: " + why.getMessage();
+        if (calls.engine().status().role() == Role.STOPPED) {
+            throw new ConcordException.OpenFailed(String.valueOf(why.getMessage()), why);
+        } else if (isEmpty() && isLate(Duration.ofNanos(now - begunNanos))) {
+            throw new ConcordException.OpenFailed(
+                    "this member was not ready within " + OPEN_TIMEOUT + ". " + waiting, why);
+        } else if (now - saidNanos > SAY_AGAIN_NANOS) {
+            saidNanos = now;
+            log.log(Level.INFO, waiting);
+        }
+    }
+
+    private boolean isLate(Duration waited) {
+        return Settings.known().stream()
+                .filter(it -> it.name().equals(OPEN_TIMEOUT))
+                .anyMatch(it ->
+                        settings.get(it) instanceof Duration limit
+                                && !limit.isZero()
+                                && waited.compareTo(limit) > 0);
+    }
+}

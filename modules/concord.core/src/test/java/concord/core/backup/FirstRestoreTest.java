@@ -1,0 +1,170 @@
+package concord.core.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Backup;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Put;
+import concord.core.Settings;
+import concord.core.Value;
+import concord.core.command.Command;
+import concord.core.command.RestoreCommand;
+import concord.core.engine.memory.MemoryEngine;
+import concord.core.machine.StoreMachine;
+import concord.core.request.Context;
+import concord.core.store.Calls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `backup.restore-if-empty` on one member.
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class FirstRestoreTest {
+
+    @TempDir Path directory;
+
+    private Settings.Builder settings() {
+        return Settings.builder()
+                .set(Settings.BACKUP_DIR, directory)
+                .set(Settings.BACKUP_RESTORE_IF_EMPTY, true);
+    }
+
+    private Backup backUp(String cluster, int value) {
+        Settings settings =
+                Settings.builder()
+                        .set(Settings.BACKUP_DIR, directory)
+                        .set(Settings.CLUSTER_NAME, cluster)
+                        .set(Settings.NODE_ID, "earlier")
+                        .build();
+        try (Concord concord = Concord.inMemory(settings)) {
+            concord.store().put("key", Value.of(value));
+            return concord.backups().create();
+        }
+    }
+
+    @Test
+    void theNewestBackupOfTheClusterIsRestoredInANewHistory() {
+        backUp("concord", 1);
+        backUp("concord", 2);
+        backUp("other", 3);
+        try (Concord concord = Concord.inMemory(settings().build())) {
+            assertEquals(Value.of(2), concord.store().get("key").orElseThrow().value());
+            assertTrue(concord.status().revision() > 1L << 50);
+        }
+    }
+
+    @Test
+    void withoutABackupTheStoreStartsEmptyInANewHistory() {
+        try (Concord concord =
+                Concord.inMemory(
+                        settings().set(Settings.BACKUP_DIR, directory.resolve("none")).build())) {
+            assertEquals(0, concord.status().keys());
+            assertTrue(concord.status().revision() > 1L << 50);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDamagedNewestBackupStopsTheStartUntilItIsMovedAway(boolean isEvident) throws IOException {
+        backUp("concord", 1);
+        Path newest = directory.resolve(backUp("concord", 2).name());
+        byte[] bytes = Files.readAllBytes(newest);
+        bytes[bytes.length * 2 / 3] ^= 1;
+        Files.write(newest, isEvident ? Arrays.copyOf(bytes, 3) : bytes);
+
+        Settings settings = settings().build();
+        var refused =
+                assertThrows(ConcordException.OpenFailed.class, () -> Concord.inMemory(settings));
+        assertTrue(
+                refused.toString().contains("cannot use " + newest.getFileName()),
+                refused::toString);
+
+        Files.delete(newest);
+        try (Concord concord = Concord.inMemory(settings)) {
+            assertEquals(Value.of(1), concord.store().get("key").orElseThrow().value());
+        }
+    }
+
+    @Test
+    void anUnusableDirectoryIsNotTakenForAnEmptyOne() throws IOException {
+        Settings settings =
+                settings()
+                        .set(Settings.BACKUP_DIR, Files.createFile(directory.resolve("file")))
+                        .build();
+        assertThrows(ConcordException.OpenFailed.class, () -> Concord.inMemory(settings));
+    }
+
+    @Test
+    void theTokensOfTheBackupStayAndTheScheduleSeesItsKeys() {
+        String token;
+        try (Concord concord = Concord.inMemory(settings().build())) {
+            concord.store().put("key", Value.of(1));
+            token = concord.access().tokens().create("boss", List.of("admin")).secret();
+            concord.backups().create();
+        }
+        Settings settings =
+                settings()
+                        .set(Settings.AUTH_ENABLED, true)
+                        .set(Settings.BACKUP_INTERVAL, Duration.ofMillis(1))
+                        .build();
+        try (Concord concord = Concord.inMemory(settings)) {
+            assertEquals(Value.of(1), concord.as(token).store().get("key").orElseThrow().value());
+            while (concord.backups().list().size() < 2) {
+                LockSupport.parkNanos(1_000_000);
+            }
+            assertTrue(concord.backups().list().stream().allMatch(it -> it.keys() == 1));
+        }
+    }
+
+    /// Another member has finished and served a write, after this one found the store empty.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberThatIsOvertakenOverwritesNothing(boolean hasBackup) {
+        if (hasBackup) {
+            backUp("concord", 1);
+        }
+        Settings settings = settings().build();
+        StoreMachine machine = new StoreMachine();
+        try (MemoryEngine engine = new MemoryEngine(settings, machine, _ -> {})) {
+            Calls other = new Calls(engine, machine, settings);
+            ToLongFunction<Command> overtaking =
+                    command -> {
+                        if (command instanceof RestoreCommand.Begin) {
+                            other.write(
+                                    new Command.Write(Put.of("later", Value.of(1))),
+                                    it -> it,
+                                    Duration.ofMinutes(1));
+                        }
+                        return 0;
+                    };
+            Calls calls = new Calls(engine, other.limits(), other.timer(), overtaking, _ -> {});
+            var backups =
+                    new LocalBackups(
+                            calls,
+                            Context.of(settings),
+                            machine,
+                            settings,
+                            "test",
+                            _ -> {},
+                            Instant::now);
+
+            new FirstRestore(backups, calls, machine, settings, System.getLogger("concord")).run();
+
+            assertEquals(1, machine.counts().revision());
+        }
+    }
+}
