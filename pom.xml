@@ -581,6 +581,7 @@
         <module>tests</module>
         <module>examples/coordination</module>
         <module>examples/embedded</module>
+        <module>examples/jdbc-discovery</module>
         <module>examples/packages</module>
       </modules>
     </profile>

@@ -23,6 +23,7 @@ module concord.raft {
     exports concord.raft.peer to
             concord.multicast; // member addresses
 
+    uses concord.core.spi.MemberDiscovery;
     uses concord.raft.discovery.MulticastProvider;
 
     provides concord.core.spi.EngineProvider with

@@ -12,6 +12,7 @@ import concord.core.spi.Arrival;
 import concord.core.spi.EndpointProvider;
 import concord.core.spi.EngineProvider;
 import concord.core.spi.Event;
+import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Observer;
 import concord.core.spi.OperatorPage;
 import concord.core.spi.PeerReport;
@@ -110,6 +111,23 @@ public final class Concord implements AutoCloseable {
     /// @throws ConcordException.OpenFailed if it cannot be opened
     public static Concord open(Settings settings, List<Observer> observers) {
         return open(settings, observers, Surroundings.REAL);
+    }
+
+    /// Opens a durable member that finds the others through the application's own discovery, if
+    /// `cluster.discovery` is `custom`.
+    ///
+    /// @throws ConcordException.OpenFailed if it cannot be opened
+    public static Concord open(
+            Settings settings, List<Observer> observers, MemberDiscovery discovery) {
+        return open(
+                settings,
+                observers,
+                new Surroundings() {
+                    @Override
+                    public Optional<MemberDiscovery> discovery() {
+                        return Optional.of(discovery);
+                    }
+                });
     }
 
     /// Opens a durable member with substituted clocks and network, for `concord.testkit`.

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /// Discovers members on one subnet, which announce themselves by UDP multicast once a second.
@@ -32,6 +33,9 @@ final class MulticastDiscovery implements Discovery {
 
     /// The number of announcements between checks for new interfaces.
     private static final int ROUNDS_UNTIL_JOIN = 10;
+
+    /// The number of announcements after which every running member has been heard.
+    private static final int ROUNDS_UNTIL_SETTLED = 3;
 
     /// Keeps a flood of datagrams from delaying this member's own announcements.
     private static final int RECEIVED_AT_ONCE = 256;
@@ -51,8 +55,11 @@ final class MulticastDiscovery implements Discovery {
     private final Thread thread;
     private final long instance = new SecureRandom().nextLong();
 
+    private final AtomicInteger unbrokenRounds = new AtomicInteger();
+
     private long sequence;
     private boolean failing;
+
     private volatile boolean closed;
     private volatile Optional<String> problem = Optional.empty();
 
@@ -195,6 +202,7 @@ final class MulticastDiscovery implements Discovery {
             }
             if (send()) {
                 failing = false;
+                unbrokenRounds.updateAndGet(it -> Math.min(it + 1, ROUNDS_UNTIL_SETTLED));
             } else {
                 failed(String.valueOf(link.noInterface().getMessage()));
             }
@@ -206,6 +214,7 @@ final class MulticastDiscovery implements Discovery {
     }
 
     private void failed(String why) {
+        unbrokenRounds.set(0);
         if (!failing) {
             LOG.log(Level.WARNING, "multicast discovery failed and will be retried: " + why);
             failing = true;
@@ -218,6 +227,11 @@ final class MulticastDiscovery implements Discovery {
         endpoints.add(self.address());
         endpoints.addAll(members.endpoints());
         return Collections.unmodifiableSet(endpoints);
+    }
+
+    @Override
+    public boolean isSettled() {
+        return unbrokenRounds.get() == ROUNDS_UNTIL_SETTLED && problem.isEmpty();
     }
 
     @Override

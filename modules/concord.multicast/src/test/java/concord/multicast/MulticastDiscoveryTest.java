@@ -64,6 +64,15 @@ class MulticastDiscoveryTest {
     }
 
     @Test
+    void itSettlesOnlyAfterItHasHeardTheRunningMembers() {
+        try (Discovery _ = open("n1", ONE, SECRET);
+                Discovery late = open("n2", TWO, SECRET)) {
+            await(late::isSettled);
+            assertEquals(Set.of(ONE, TWO), late.endpoints());
+        }
+    }
+
+    @Test
     void aMemberThatIsSilentIsForgottenAndFoundAgain() {
         try (Discovery one = open("n1", ONE, SECRET)) {
             try (Discovery two = open("n2", TWO, SECRET)) {

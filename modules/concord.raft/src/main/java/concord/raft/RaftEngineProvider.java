@@ -55,7 +55,7 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public Engine open(
             Settings settings, Machine machine, Observer observer, Surroundings surroundings) {
-        NetworkSettings.requireDiscoveryModule(settings);
+        NetworkSettings.checkDiscovery(settings, surroundings);
         DataDirectory directory =
                 DataDirectory.open(
                         settings.get(Settings.DATA_DIR),

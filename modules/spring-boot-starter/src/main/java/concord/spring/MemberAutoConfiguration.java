@@ -1,5 +1,7 @@
 package concord.spring;
 
+import concord.core.spi.MemberDiscovery;
+import java.util.Optional;
 import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Settings;
@@ -26,12 +28,12 @@ public class MemberAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Concord concord(Environment environment, ObjectProvider<Observer> observers) {
+    Concord concord(Environment environment, ObjectProvider<Observer> observers, Optional<MemberDiscovery> discovery) {
         Settings settings = MemberProperties.of(environment);
         List<Observer> all = observers.orderedStream().toList();
         return Binder.get(environment).bind("concord.in-memory", Boolean.class).orElse(false)
                 ? Concord.inMemory(settings, all, Surroundings.REAL)
-                : Concord.open(settings, all);
+                : discovery.map(it -> Concord.open(settings, all, it)).orElseGet(() -> Concord.open(settings, all));
     }
 
     @Bean

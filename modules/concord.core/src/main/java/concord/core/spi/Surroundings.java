@@ -25,6 +25,11 @@ public interface Surroundings {
         return Optional.ofNullable(System.getenv("CONCORD_ROOT_TOKEN")).map(Typed::text);
     }
 
+    /// Returns the application's own discovery of members, if it has passed one.
+    default Optional<MemberDiscovery> discovery() {
+        return Optional.empty();
+    }
+
     /// Returns the interceptor for messages between members.
     default Wire wire() {
         return Wire.OPEN;

@@ -2,7 +2,9 @@ package concord.raft.config;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Surroundings;
+import concord.raft.discovery.CustomDiscovery;
 import concord.raft.discovery.Discovery;
 import concord.raft.discovery.DnsDiscovery;
 import concord.raft.discovery.MulticastProvider;
@@ -48,10 +50,16 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                 : Math.min(KEPT_LOG_MAX_BYTES, settings.get(RaftSettings.SNAPSHOT_LOG_BYTES) / 4);
     }
 
-    /// Fails if the selected discovery needs a module that is missing.
-    public static void requireDiscoveryModule(Settings settings) {
-        if (settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.MULTICAST) {
+    /// Fails if the selected discovery needs a module that is missing, and warns of an unused one.
+    public static void checkDiscovery(Settings settings, Surroundings surroundings) {
+        RaftSettings.DiscoveryKind kind = settings.get(RaftSettings.DISCOVERY);
+        if (kind == RaftSettings.DiscoveryKind.MULTICAST) {
             MulticastProvider.load();
+        }
+        if (kind != RaftSettings.DiscoveryKind.CUSTOM && surroundings.discovery().isPresent()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The application's MemberDiscovery has no effect unless cluster.discovery is custom.");
         }
     }
 
@@ -155,7 +163,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                 .orElseThrow(() ->
                         new ConcordException.OpenFailed(
                                 "cluster.bootstrap-expect is required when"
-                                        + " cluster.discovery is dns or multicast; set it to"
+                                        + " cluster.discovery is not static; set it to"
                                         + " the number of members that form the cluster, the"
                                         + " same on all of them"));
     }
@@ -180,6 +188,15 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                                     self,
                                     secrets(settings),
                                     surroundings);
+            case CUSTOM -> {
+                if (!settings.get(RaftSettings.AUTOPILOT)) {
+                    throw new ConcordException.OpenFailed(
+                            "cluster.discovery is custom, which only the autopilot supports; set"
+                                    + " cluster.autopilot too");
+                }
+                MemberDiscovery source = surroundings.discovery().orElseGet(CustomDiscovery::load);
+                yield new CustomDiscovery(source, settings, self.address(), LOG);
+            }
         };
     }
 

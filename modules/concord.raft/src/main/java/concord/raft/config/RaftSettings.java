@@ -17,7 +17,9 @@ public final class RaftSettings {
         /// All addresses of a DNS name.
         DNS,
         /// Members announce themselves by multicast.
-        MULTICAST
+        MULTICAST,
+        /// The application's `MemberDiscovery`.
+        CUSTOM
     }
 
     /// `snapshot.log-bytes`: the log size that triggers a snapshot.
@@ -65,8 +67,8 @@ public final class RaftSettings {
                     "cluster.discovery",
                     DiscoveryKind.STATIC,
                     "How a member finds the others: from cluster.members, from the"
-                            + " addresses of a DNS name, or by signed multicast (needs"
-                            + " concord-multicast).");
+                            + " addresses of a DNS name, by signed multicast (needs"
+                            + " concord-multicast), or through the application's MemberDiscovery.");
 
     /// `cluster.dns-name`: the name that resolves to the members' addresses.
     static final Setting<String> DNS_NAME =

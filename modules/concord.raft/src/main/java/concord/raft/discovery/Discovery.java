@@ -13,8 +13,13 @@ public interface Discovery extends AutoCloseable {
     /// The currently known endpoints, in a stable order. They may include this member's own and
     /// stale ones. May block on a name server.
     ///
-    /// A failed lookup returns an empty set; the first of a series of failures is logged.
+    /// Only a failed lookup returns an empty set; the first of a series of failures is logged.
     Set<Endpoint> endpoints();
+
+    /// Whether it has run long enough to know of every running member.
+    default boolean isSettled() {
+        return true;
+    }
 
     /// The reason that discovery has stopped by itself, if it has. The member is then not ready.
     default Optional<String> problem() {

@@ -1,2 +1,2 @@
-/// Sources of member addresses: a static list, DNS, and a service interface for multicast.
+/// Sources of member addresses: a static list, DNS, multicast, and the application's own.
 package concord.raft.discovery;

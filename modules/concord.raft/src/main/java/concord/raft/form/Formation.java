@@ -269,9 +269,13 @@ public final class Formation {
                 agreed == null || !rules.autopilot
                         ? List.of()
                         : agreed.members().stream().map(Peer::address).toList();
-        List<Endpoint> places =
-                discovery.endpoints().stream().filter(it -> !it.equals(self.address())).toList();
+        boolean isSettled = discovery.isSettled(); // first: the addresses must be newer
+        Set<Endpoint> found = discovery.endpoints();
+        List<Endpoint> places = found.stream().filter(it -> !it.equals(self.address())).toList();
         Survey survey = Survey.take(places, parties, links, CALL_LIMIT);
+        if (!isSettled || found.isEmpty()) {
+            survey.silent().add("discovery has no complete list of addresses yet");
+        }
         survey.answers()
                 .forEach((endpoint, other) -> {
                     if (!other.node().equals(self.id())) {

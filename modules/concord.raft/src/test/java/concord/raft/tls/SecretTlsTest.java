@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,10 +111,11 @@ class SecretTlsTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberWithAWrongSecretStaysOutAndSaysWhy() {
         try (Concord one = Concord.open(settings(0, Map.of("cluster.secret", OLD)))) {
             Settings wrong =
-                    settings(1, Map.of("cluster.secret", NEW, "cluster.open-timeout", "2s"));
+                    settings(1, Map.of("cluster.secret", NEW, "cluster.open-timeout", "6s"));
             String why =
                     assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(wrong))
                             .toString();

@@ -1,0 +1,139 @@
+package concord.raft.discovery;
+
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.spi.MemberDiscovery;
+import concord.raft.peer.Endpoint;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// Polls an application's [MemberDiscovery] on a thread of its own, so that a slow registry holds
+/// up nothing else.
+public final class CustomDiscovery implements Discovery {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
+
+    /// An older result counts as a failure: the next lookup hangs.
+    private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// After an outage of the registry, the running members need time to renew their entries.
+    private static final int SETTLED_STREAK = 3;
+
+    /// @param streak the number of successful lookups in a row, up to [#SETTLED_STREAK]
+    private record Lookup(Set<Endpoint> endpoints, int streak, long nanos) {
+        static final Lookup FAILED = new Lookup(Set.of(), 0, 0);
+    }
+
+    private final MemberDiscovery source;
+    private final Settings settings;
+    private final Endpoint self;
+    private final System.Logger log;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread thread;
+    private volatile Lookup last = Lookup.FAILED;
+    private boolean isFailing;
+
+    /// Starts to register this member and to look up the others.
+    public CustomDiscovery(
+            MemberDiscovery source, Settings settings, Endpoint self, System.Logger log) {
+        this(source, settings, self, log, INTERVAL);
+    }
+
+    CustomDiscovery(
+            MemberDiscovery source,
+            Settings settings,
+            Endpoint self,
+            System.Logger log,
+            Duration interval) {
+        this.source = source;
+        this.settings = settings;
+        this.self = self;
+        this.log = log;
+        this.thread =
+                Thread.ofPlatform().daemon().name("concord-discovery").start(() -> run(interval));
+    }
+
+    /// Loads the service from the module path or class path.
+    ///
+    /// @throws ConcordException.OpenFailed unless there is exactly one
+    public static MemberDiscovery load() {
+        List<ServiceLoader.Provider<MemberDiscovery>> found =
+                ServiceLoader.load(MemberDiscovery.class).stream().toList();
+        if (found.size() != 1) {
+            throw new ConcordException.OpenFailed(
+                    "cluster.discovery is custom, but there are "
+                            + found.size()
+                            + " services of concord.core.spi.MemberDiscovery; provide exactly one,"
+                            + " pass one to Concord.open, or define it as a Spring bean");
+        }
+        return found.getFirst().get();
+    }
+
+    private void run(Duration interval) {
+        try {
+            do {
+                last = lookUp();
+            } while (!closed.await(interval.toNanos(), TimeUnit.NANOSECONDS));
+            source.unregister();
+        } catch (Exception e) {
+            log.log(Level.WARNING, "custom discovery cannot unregister this member: " + e);
+        }
+    }
+
+    private Lookup lookUp() {
+        long begun = System.nanoTime();
+        Set<Endpoint> found = new LinkedHashSet<>(List.of(self));
+        try {
+            source.register(
+                    settings, self.toString()); // first: of two that start, one sees the other
+            source.addresses().forEach(it -> found.add(Endpoint.parse("the lookup", it)));
+        } catch (Exception | Error e) { // the entry of a running member must be renewed
+            if (!isFailing) {
+                log.log(Level.WARNING, "custom discovery failed and will be retried: " + e);
+            }
+            isFailing = true;
+            return Lookup.FAILED;
+        }
+        if (isFailing) {
+            log.log(Level.INFO, "custom discovery works again");
+        }
+        isFailing = false;
+        return new Lookup(
+                Collections.unmodifiableSet(found),
+                Math.min(current().streak + 1, SETTLED_STREAK),
+                begun);
+    }
+
+    private Lookup current() {
+        Lookup now = last;
+        return System.nanoTime() - now.nanos < STALE_NANOS ? now : Lookup.FAILED;
+    }
+
+    @Override
+    public Set<Endpoint> endpoints() {
+        return current().endpoints;
+    }
+
+    @Override
+    public boolean isSettled() {
+        return current().streak == SETTLED_STREAK;
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            thread.join(CLOSE_LIMIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the thread ends on its own
+        }
+    }
+}
