@@ -3,6 +3,7 @@ package concord.client;
 import concord.core.Backups;
 import concord.core.Cluster;
 import concord.core.ConcordException;
+import concord.core.Quorum;
 import concord.core.Status;
 import concord.core.Store;
 import concord.core.auth.Access;
@@ -10,6 +11,7 @@ import concord.core.auth.AccessRoles;
 import concord.core.auth.Tokens;
 import concord.core.face.AccessFace;
 import concord.core.request.Context;
+import concord.proto.Members;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +45,7 @@ public final class Client implements AutoCloseable {
     record Certificate(Path chain, Path key) {}
 
     private final Channels channels;
+    private final Remote remote;
     private final Access access;
 
     private Client(Builder builder) {
@@ -54,11 +57,11 @@ public final class Client implements AutoCloseable {
                         builder.authority,
                         builder.certificate,
                         traces);
+        remote = new Remote(new Calls(channels), new Context(Optional.empty(), builder.timeout));
         access =
                 new AccessFace(
-                        new RemoteHandler(
-                                new Calls(channels), new OrderedExecutor(traces), names()),
-                        new Context(Optional.empty(), builder.timeout),
+                        new RemoteHandler(remote.calls(), new OrderedExecutor(traces), names()),
+                        remote.context(),
                         Optional::empty);
     }
 
@@ -115,6 +118,12 @@ public final class Client implements AutoCloseable {
     /// Returns the status of the member that the client currently uses.
     public Status status() {
         return access.status();
+    }
+
+    /// Returns who votes and how many voters may still fail, as seen by the member that the client
+    /// currently uses. It needs no leader, and is empty if the server runs 0.1.0 or older.
+    public Optional<Quorum> quorum() {
+        return Members.quorum(remote.status());
     }
 
     /// Closes the connections and cancels calls in flight.

@@ -5,6 +5,7 @@ import concord.proto.Names;
 import concord.proto.v1.ClusterGrpc;
 import concord.proto.v1.Consistency;
 import concord.proto.v1.StatusRequest;
+import concord.proto.v1.StatusResponse;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,10 @@ record Remote(Calls calls, Context context) {
         return ask(method, request, Repeat.READ);
     }
 
+    StatusResponse status() {
+        return read(ClusterGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+    }
+
     <Q, R> ResponseStream<R> open(MethodDescriptor<Q, R> method, Q request) {
         return calls.open(method, request, Repeat.READ, budget());
     }
@@ -48,7 +53,7 @@ record Remote(Calls calls, Context context) {
     ///
     /// @param unknown appended to the error message if the response is lost
     <Q, R> R upload(MethodDescriptor<Q, R> method, Calls.Upload<Q> upload, String unknown) {
-        read(ClusterGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+        status();
         return calls.upload(method, upload, unknown);
     }
 }

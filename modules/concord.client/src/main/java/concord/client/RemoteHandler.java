@@ -56,8 +56,6 @@ import concord.proto.v1.PutRoleRequest;
 import concord.proto.v1.RemoveMemberRequest;
 import concord.proto.v1.RevokeRequest;
 import concord.proto.v1.RevokeTokenRequest;
-import concord.proto.v1.StatusRequest;
-import concord.proto.v1.StatusResponse;
 import concord.proto.v1.TransferRequest;
 import concord.proto.v1.ValueRange;
 import io.grpc.MethodDescriptor;
@@ -340,9 +338,9 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
     private Object answer(MemberRequest<?> request, Remote remote) {
         Remote patient = new Remote(calls, new Context(remote.context().level(), CHANGE));
         return switch (request) {
-            case MemberRequest.GetStatus getStatus -> Members.status(status(remote));
+            case MemberRequest.GetStatus getStatus -> Members.status(remote.status());
             case MemberRequest.GetTime getTime ->
-                    Instant.ofEpochMilli(status(remote).getTimeMillis());
+                    Instant.ofEpochMilli(remote.status().getTimeMillis());
             case MemberRequest.GetIdentity getIdentity -> {
                 MembersResponse response = members(remote);
                 yield new Cluster.Identity(response.getClusterName(), response.getClusterId());
@@ -375,10 +373,6 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                             "a client cannot compare member states; use Concord.cluster() in a"
                                     + " member's own process");
         };
-    }
-
-    private static StatusResponse status(Remote remote) {
-        return remote.read(ClusterGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
     }
 
     private static MembersResponse members(Remote remote) {

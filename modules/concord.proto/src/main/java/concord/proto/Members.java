@@ -1,7 +1,9 @@
 package concord.proto;
 
 import concord.core.Member;
+import concord.core.Quorum;
 import concord.core.Status;
+import concord.proto.v1.Decision;
 import concord.proto.v1.StatusResponse;
 import java.time.Instant;
 import java.util.Optional;
@@ -66,5 +68,43 @@ public final class Members {
                 status.getRevision(),
                 status.getKeys(),
                 status.getBytes());
+    }
+
+    /// A member's view of the voters as a message.
+    public static concord.proto.v1.Quorum message(Quorum quorum) {
+        var message =
+                concord.proto.v1.Quorum.newBuilder()
+                        .addAllVoters(quorum.voters())
+                        .addAllLearners(quorum.learners())
+                        .addAllMissing(quorum.missing())
+                        .setTolerance(quorum.tolerance())
+                        .setAutopilot(quorum.autopilot());
+        for (Quorum.Decision decision : quorum.decisions()) {
+            message.addDecisions(
+                    Decision.newBuilder()
+                            .setTimeMillis(decision.time().toEpochMilli())
+                            .setReason(decision.reason()));
+        }
+        return message.build();
+    }
+
+    /// The view of the voters in a status; empty if the server is too old to send one.
+    public static Optional<Quorum> quorum(StatusResponse status) {
+        if (!status.hasQuorum()) {
+            return Optional.empty();
+        }
+        concord.proto.v1.Quorum quorum = status.getQuorum();
+        return Optional.of(
+                new Quorum(
+                        quorum.getVotersList(),
+                        quorum.getLearnersList(),
+                        quorum.getMissingList(),
+                        quorum.getAutopilot(),
+                        quorum.getDecisionsList().stream().map(Members::decision).toList()));
+    }
+
+    private static Quorum.Decision decision(Decision decision) {
+        return new Quorum.Decision(
+                Instant.ofEpochMilli(decision.getTimeMillis()), decision.getReason());
     }
 }

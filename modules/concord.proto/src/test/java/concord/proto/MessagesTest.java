@@ -31,6 +31,7 @@ import concord.core.Page;
 import concord.core.Predicate;
 import concord.core.Put;
 import concord.core.Query;
+import concord.core.Quorum;
 import concord.core.Range;
 import concord.core.Result;
 import concord.core.Role;
@@ -47,6 +48,7 @@ import concord.core.auth.Permission;
 import concord.core.auth.Token;
 import concord.proto.v1.DeleteRangeRequest;
 import concord.proto.v1.KeyRange;
+import concord.proto.v1.StatusResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -306,5 +308,22 @@ class MessagesTest {
                         .setDeleteRange(DeleteRangeRequest.newBuilder().setKeys(keys))
                         .build();
         assertThrows(ConcordException.InvalidRequest.class, () -> Operations.operation(empty));
+    }
+
+    @Test
+    void aQuorumSurvivesAndAnOldServerHasNone() {
+        var decision = new Quorum.Decision(Instant.ofEpochMilli(1_234), "d joins");
+        var quorum =
+                new Quorum(
+                        List.of("a", "b", "c"),
+                        List.of("d"),
+                        List.of("b", "c"),
+                        true,
+                        List.of(decision));
+        var status = StatusResponse.newBuilder().setQuorum(Members.message(quorum)).build();
+
+        assertEquals(Optional.of(quorum), Members.quorum(status));
+        assertEquals(-1, status.getQuorum().getTolerance());
+        assertEquals(Optional.empty(), Members.quorum(StatusResponse.getDefaultInstance()));
     }
 }

@@ -39,7 +39,7 @@ final class Api {
                         new IndexRoutes(concord).routes(),
                         new LeaseRoutes(concord).routes(),
                         new WatchRoutes(concord).routes(),
-                        new StatusRoutes().routes(),
+                        new StatusRoutes(concord).routes(),
                         new OperatorRoutes(concord).routes(),
                         new ClusterRoutes(concord).routes(),
                         new IdentityRoutes(concord).routes(),

@@ -6,6 +6,7 @@ import concord.core.Member;
 import concord.core.Status;
 import concord.core.auth.Access;
 import concord.json.JsonOutput;
+import concord.json.QuorumJson;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;
@@ -17,6 +18,11 @@ import java.util.Optional;
 final class StatusRoutes {
 
     private final Map<String, Integer> formats = Concord.formats();
+    private final Concord concord;
+
+    StatusRoutes(Concord concord) {
+        this.concord = concord;
+    }
 
     List<Route> routes() {
         return List.of(Route.get("/status", this::status));
@@ -41,6 +47,7 @@ final class StatusRoutes {
                     });
             data.text("version", Concord.version());
             data.object("formats", versions -> formats.forEach(versions::number));
+            QuorumJson.write(data, concord.quorum());
         });
     }
 

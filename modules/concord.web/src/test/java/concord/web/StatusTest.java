@@ -49,7 +49,8 @@ class StatusTest {
                         + Concord.version()
                         + "\",\"formats\":{"
                         + formats()
-                        + "}}",
+                        + "},\"quorum\":{\"voters\":[\"n1\"],\"learners\":[],\"missing\":[],"
+                        + "\"tolerance\":0,\"autopilot\":false,\"decisions\":[]}}",
                 server.get("/status"));
     }
 

@@ -3,6 +3,7 @@ package concord.web.grpc;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Member;
+import concord.core.Quorum;
 import concord.core.auth.Access;
 import concord.proto.Members;
 import concord.proto.v1.AddMemberRequest;
@@ -19,14 +20,17 @@ import concord.proto.v1.TransferResponse;
 import concord.web.grpc.wire.Call;
 import concord.web.grpc.wire.Method;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// The gRPC service for cluster membership and leadership.
 final class ClusterService {
 
     private final CallResolver resolver;
+    private final Supplier<Quorum> quorum;
 
-    ClusterService(CallResolver resolver) {
+    ClusterService(CallResolver resolver, Supplier<Quorum> quorum) {
         this.resolver = resolver;
+        this.quorum = quorum;
     }
 
     List<Method<?, ?>> methods() {
@@ -40,7 +44,9 @@ final class ClusterService {
 
     private StatusResponse status(Call call, StatusRequest request) {
         Access access = resolver.access(call);
-        return Members.message(access.status(), access.store().now());
+        return Members.message(access.status(), access.store().now()).toBuilder()
+                .setQuorum(Members.message(quorum.get()))
+                .build();
     }
 
     private MembersResponse members(Call call, MembersRequest request) {

@@ -72,7 +72,7 @@ public final class GrpcServices {
                                 new IndexService(resolver).methods(),
                                 new WatchService(resolver, quiet, watchesMax).methods(),
                                 new LeaseService(resolver).methods(),
-                                new ClusterService(resolver).methods(),
+                                new ClusterService(resolver, concord::quorum).methods(),
                                 new AuthService(resolver).methods(),
                                 new BackupService(resolver).methods())
                         .flatMap(List::stream)
