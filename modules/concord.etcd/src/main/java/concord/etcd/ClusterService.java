@@ -71,6 +71,7 @@ final class ClusterService {
                     MemberInfo.newBuilder()
                             .setID(id)
                             .setName(member.id())
+                            .setIsLearner(member.role() == Role.LEARNER)
                             .addAllPeerURLs(peerUrls(member))
                             .addAllClientURLs(announcer.urlsOf(id)));
         }
@@ -79,11 +80,14 @@ final class ClusterService {
 
     /// A standalone member shows the address that it would have in a cluster.
     private List<String> peerUrls(Member member) {
-        String scheme = raftSetting("tls.cert").isEmpty() ? "http://" : "https://";
+        boolean hasSecretTls =
+                setting("cluster.autopilot").equals("true") && !setting("cluster.secret").isEmpty();
+        String scheme =
+                hasSecretTls || !setting("raft.tls.cert").isEmpty() ? "https://" : "http://";
         return Stream.of(
                         member.address(),
-                        raftSetting("advertise"),
-                        raftSetting("host") + ":" + raftSetting("port"))
+                        setting("raft.advertise"),
+                        setting("raft.host") + ":" + setting("raft.port"))
                 .filter(it -> it.length() > 1)
                 .limit(1)
                 .map(it -> scheme + it)
@@ -91,9 +95,9 @@ final class ClusterService {
     }
 
     /// Empty if the Raft engine is not linked.
-    private String raftSetting(String name) {
+    private String setting(String name) {
         return settings.stream()
-                .filter(it -> it.name().equals("raft." + name))
+                .filter(it -> it.name().equals(name))
                 .map(it -> node.concord().settings().get(it).toString())
                 .findFirst()
                 .orElse("");
@@ -133,16 +137,17 @@ final class ClusterService {
     }
 
     private Message promote(Client client, MemberId request) {
-        find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
-        throw EtcdError.NOT_LEARNER.exception();
+        Member member = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        EtcdError.NOT_LEARNER.throwIf(member.role() != Role.LEARNER);
+        throw EtcdError.unsupported("promoting a learner", "raise cluster.voters");
     }
 
     private Message moveLeader(Client client, MoveLeaderRequest request) {
         EtcdError.NOT_LEADER.throwIf(client.access().status().role() != Role.LEADER);
         if (request.getTargetID() != node.id()) {
-            client.access()
-                    .cluster()
-                    .transfer(find(client, request.getTargetID(), EtcdError.BAD_TRANSFEREE).id());
+            Member target = find(client, request.getTargetID(), EtcdError.BAD_TRANSFEREE);
+            EtcdError.BAD_TRANSFEREE.throwIf(target.role() == Role.LEARNER);
+            client.access().cluster().transfer(target.id());
         }
         return node.acknowledged();
     }

@@ -5,6 +5,7 @@ import concord.core.BackupDownload;
 import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Range;
+import concord.core.Role;
 import concord.core.Status;
 import concord.core.request.KeyRequest;
 import concord.core.request.ProtocolRequest;
@@ -68,6 +69,7 @@ record MaintenanceService(Node node, Compaction compaction) {
                 .setLeader(status.leader().map(node::idOf).orElse(0L))
                 .setRaftIndex(status.commitIndex())
                 .setRaftTerm(status.term())
+                .setIsLearner(status.role() == Role.LEARNER)
                 .setRaftAppliedIndex(status.appliedIndex())
                 .addAllErrors(status.problem().stream().toList())
                 .build();
