@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @uses concord.core.spi.AuditReaderProvider reads the audit trail for `concord audit`
 /// @uses concord.core.spi.ConsoleProvider decides whether the start banner names the console
+/// @uses concord.core.spi.EngineProvider knows the name and address that a member chooses itself
 @NullMarked
 module concord.cli {
     requires com.fasterxml.jackson.core; // answers as JSON, written as they come
@@ -25,6 +26,7 @@ module concord.cli {
 
     uses concord.core.spi.AuditReaderProvider;
     uses concord.core.spi.ConsoleProvider;
+    uses concord.core.spi.EngineProvider;
 
     provides concord.core.spi.ObserverProvider with
             concord.cli.log.LogProvider;

@@ -28,6 +28,7 @@ class LauncherIT {
         script(bin.resolve("java"), "echo \"$@\"");
         script(bin.resolve("nproc"), "echo " + cores);
         Files.writeString(image.resolve("three.yaml"), "cluster:\n  members: [a@h:1, b@h:2]\n");
+        Files.writeString(image.resolve("auto.yaml"), "cluster:\n  autopilot: true  # on\n  discovery: dns\n");
         Files.writeString(image.resolve("one.yaml"), "# cluster.members: a@h:1\nhttp.port: 1\n");
         Map<String, String> environment = new HashMap<>();
         environment.put("PATH", bin + ":" + System.getenv("PATH"));
@@ -54,6 +55,8 @@ class LauncherIT {
                     true  | ''                            | start --cluster-discovery=dns
                     true  | CONCORD_CLUSTER_MEMBERS=a@h:1 | start
                     true  | ''                            | start --config three.yaml
+                    true  | ''                            | start --config auto.yaml
+                    true  | CONCORD_CLUSTER_DISCOVERY=dns | start
                     true  | CONCORD_CONFIG=three.yaml     | start
                     true  | ''                            | etcd --initial-cluster a=u,b=v
                     true  | ETCD_INITIAL_CLUSTER=a=u,b=v  | etcd

@@ -16,10 +16,15 @@ import concord.client.Client;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Member;
+import concord.core.Quorum;
 import concord.core.Status;
+import concord.json.JsonOutput;
+import concord.json.QuorumJson;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `cluster status`, `members`, `add`, `remove`, `replace`, `transfer`.
@@ -29,7 +34,7 @@ public final class ClusterCommands {
     private static final String OLD = "OLD";
     private static final String NEW = "NEW";
 
-    private record Asked(String endpoint, Status status) {}
+    private record Asked(String endpoint, Status status, Optional<Quorum> quorum) {}
 
     /// A member to be added.
     private record Joining(String id, String address) {
@@ -59,6 +64,9 @@ public final class ClusterCommands {
 
     private static CommandSpec status(Shell shell) {
         return Command.ofServer(shell, "status", "Prints the status of each endpoint.")
+                .note(
+                        "With the autopilot, or while a member is missing, it also prints who votes"
+                                + " and how many voters may still fail.")
                 .note("Fails if any endpoint is unreachable or not ready.")
                 .example("concord cluster status")
                 .example(
@@ -74,7 +82,7 @@ public final class ClusterCommands {
             try (Client client = call.client(endpoint)) {
                 ReachabilityCheck.check(endpoint);
                 Status status = client.status();
-                answered.add(new Asked(endpoint, status));
+                answered.add(new Asked(endpoint, status, client.quorum()));
                 failed |= !status.ready();
             } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
                 failed = true;
@@ -85,9 +93,16 @@ public final class ClusterCommands {
             call.shell().terminal().complain(Run.START_ONE);
             return ExitCode.FAILED;
         }
+        List<String> lines = new ArrayList<>();
+        table(answered).print(lines::add);
+        answered.stream()
+                .flatMap(it -> it.quorum().stream())
+                .max(Comparator.comparing(Quorum::tolerance))
+                .filter(it -> it.autopilot() || !it.missing().isEmpty())
+                .ifPresent(it -> lines.addAll(QuorumText.lines(it)));
         call.answer()
                 .tell(
-                        table(answered),
+                        String.join("\n", lines),
                         json -> Answer.objects(json, "servers", answered, ClusterCommands::write));
         return failed ? ExitCode.FAILED : ExitCode.OK;
     }
@@ -127,6 +142,7 @@ public final class ClusterCommands {
     private static void write(JsonGenerator json, Asked asked) throws IOException {
         json.writeStringField("endpoint", asked.endpoint());
         write(json, asked.status());
+        asked.quorum().ifPresent(it -> QuorumJson.write(JsonOutput.over(json), it));
     }
 
     private static void write(JsonGenerator json, Status status) throws IOException {

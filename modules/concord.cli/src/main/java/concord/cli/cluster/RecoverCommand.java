@@ -1,6 +1,7 @@
 package concord.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import concord.cli.config.OwnSettings;
 import concord.cli.config.SettingOptions;
 import concord.cli.doctor.DataOwner;
 import concord.cli.log.Log;
@@ -54,7 +55,7 @@ public final class RecoverCommand implements Callable<Integer> {
                         .paramLabel("IDS")
                         .required(true)
                         .description(
-                                "All other members of the cluster, such as n2,n3. They must never"
+                                "All other members of the cluster, learners included, such as n2,n3. They must never"
                                         + " be restarted with their old data.")
                         .build());
         spec.addOption(Answer.option());
@@ -91,8 +92,10 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         try (Log _ = Log.open(settings, terminal.err())) {
             requireOwner(settings.get(Settings.DATA_DIR));
+            Settings own = OwnSettings.of(settings);
+            Log.node(own.get(Settings.NODE_ID));
             Recovery recovery = Concord.recover(settings, lost);
-            answer.tell(text(settings, recovery), json -> write(json, settings, recovery));
+            answer.tell(text(own, recovery), json -> write(json, own, recovery));
             return ExitCode.OK;
         } catch (IOException e) {
             return ExitCode.OK; // recovery succeeded; only the pipe is closed

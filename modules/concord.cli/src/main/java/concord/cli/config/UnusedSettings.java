@@ -34,6 +34,8 @@ final class UnusedSettings {
         }
     }
 
+    private static final String AUTOPILOT = "cluster.autopilot";
+
     private static final List<Feature> FEATURES =
             List.of(
                     new Feature("audit\\..*", "audit.enabled", List.of("false")),
@@ -42,16 +44,27 @@ final class UnusedSettings {
                     new Feature(
                             "cluster\\.dns-name",
                             "cluster.discovery",
-                            List.of("static", "multicast")),
+                            List.of("static", "multicast", "custom")),
                     new Feature(
-                            "cluster\\.(secret|multicast-group)",
+                            "cluster\\.multicast-group",
                             "cluster.discovery",
-                            List.of("static", "dns")));
+                            List.of("static", "dns", "custom")),
+                    new Feature("cluster\\.(voters|replace-after)", AUTOPILOT, List.of("false")));
+
+    /// The autopilot uses the secret with every kind of discovery.
+    private static final Feature SECRET =
+            new Feature(
+                    "cluster\\.(previous-)?secret", "cluster.discovery", List.of("static", "dns"));
 
     private UnusedSettings() {}
 
     /// Returns a warning for each such setting that differs from its default.
     static List<String> warnings(List<Setting<?>> known, Settings given) {
-        return FEATURES.stream().flatMap(feature -> feature.warnings(known, given)).toList();
+        boolean hasAutopilot =
+                known.stream()
+                        .anyMatch(it -> it.name().equals(AUTOPILOT) && given.get(it).equals(true));
+        return Stream.concat(FEATURES.stream(), hasAutopilot ? Stream.empty() : Stream.of(SECRET))
+                .flatMap(feature -> feature.warnings(known, given))
+                .toList();
     }
 }

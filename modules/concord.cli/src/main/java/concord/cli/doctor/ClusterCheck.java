@@ -25,11 +25,8 @@ record ClusterCheck(List<ProbeResult> answered) {
         List<JsonNode> statuses = answered.stream().flatMap(it -> it.status().stream()).toList();
         if (!statuses.isEmpty()) {
             findings.add(leader(statuses));
-            members(statuses)
-                    .ifPresent(members -> {
-                        findings.add(quorum(members));
-                        findings.add(lag(members));
-                    });
+            findings.addAll(QuorumCheck.findings(statuses));
+            members(statuses).map(ClusterCheck::lag).ifPresent(findings::add);
             findings.add(versions());
         }
         if (!answered.isEmpty()) {
@@ -85,43 +82,6 @@ record ClusterCheck(List<ProbeResult> answered) {
                 .filter(it -> it.path("members").isArray())
                 .min(Comparator.comparing(it -> !text(it, "role").equals("leader")))
                 .map(it -> it.path("members"));
-    }
-
-    private static Finding quorum(JsonNode members) {
-        int voters = 0;
-        int answer = 0;
-        List<String> silent = new ArrayList<>();
-        for (JsonNode member : members) {
-            if (text(member, "role").equals("learner")) {
-                continue;
-            }
-            voters++;
-            if (member.path("lag_entries").isNumber()) {
-                answer++;
-            } else {
-                silent.add(text(member, "id"));
-            }
-        }
-        int spare = answer - (voters / 2 + 1);
-        String found = answer + " of " + voters + " voters reachable";
-        if (spare < 0) {
-            return Finding.failed(
-                    "quorum",
-                    found + ": no quorum, writes fail",
-                    "start " + String.join(", ", silent));
-        }
-        if (!silent.isEmpty()) {
-            return Finding.warning(
-                    "quorum",
-                    found
-                            + (spare == 0
-                                    ? ": one more failure stops writes"
-                                    : ": " + spare + " more can fail"),
-                    "start " + String.join(", ", silent) + ", or use 'concord cluster replace'");
-        }
-        return Finding.ok(
-                "quorum",
-                found + (spare == 0 ? ": no fault tolerance" : ": " + spare + " can fail"));
     }
 
     private static Finding lag(JsonNode members) {

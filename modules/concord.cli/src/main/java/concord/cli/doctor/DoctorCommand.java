@@ -3,15 +3,20 @@ package concord.cli.doctor;
 import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.config.OwnSettings;
 import concord.cli.config.SettingOptions;
 import concord.cli.shell.Answer;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
+import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `concord doctor`: checks a member for problems and suggests fixes.
@@ -43,10 +48,17 @@ public final class DoctorCommand {
     private static int run(Call call, SettingOptions options, List<Setting<?>> known)
             throws IOException {
         Settings settings = call.settings(options);
-        MemberConfiguration member =
-                new MemberConfiguration(
-                        settings, known, path -> call.shell().file(path.toString()));
-        List<Finding> findings = new Examination(call, member).findings();
+        UnaryOperator<Path> file = path -> call.shell().file(path.toString());
+        List<Finding> findings = new ArrayList<>();
+        try {
+            Path data = file.apply(settings.get(Settings.DATA_DIR));
+            settings = OwnSettings.of(settings.toBuilder().set(Settings.DATA_DIR, data).build());
+        } catch (ConcordException.OpenFailed e) {
+            findings.add(
+                    Finding.failed("settings", String.valueOf(e.getMessage()), "correct them"));
+        }
+        findings.addAll(
+                new Examination(call, new MemberConfiguration(settings, known, file)).findings());
         tell(call, findings);
         return count(findings, Finding.State.FAILED) == 0 ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -10,12 +10,16 @@ import java.util.logging.LogRecord;
 /// during a request also have its request id and trace.
 final class JsonLines extends LineHandler {
 
-    private final String node;
+    private volatile String node;
     private volatile long term;
 
     JsonLines(PrintStream target, String node) {
         super(target);
         this.node = node;
+    }
+
+    void node(String chosen) {
+        node = chosen;
     }
 
     /// Sets the current Raft term.

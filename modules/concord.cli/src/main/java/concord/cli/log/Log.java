@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /// The process log. Collects `System.Logger`, SLF4J and `java.util.logging` output, one line per
 /// record.
@@ -69,11 +70,18 @@ public final class Log implements AutoCloseable {
 
     /// Sets the Raft term for subsequent records.
     static void term(long term) {
-        for (Handler handler : Logger.getLogger("").getHandlers()) {
-            if (handler instanceof JsonLines lines) {
-                lines.term(term);
-            }
-        }
+        jsonLines().forEach(lines -> lines.term(term));
+    }
+
+    /// Sets the member's name for subsequent records, once it has chosen one.
+    public static void node(String node) {
+        jsonLines().forEach(lines -> lines.node(node));
+    }
+
+    private static Stream<JsonLines> jsonLines() {
+        return Stream.of(Logger.getLogger("").getHandlers())
+                .filter(JsonLines.class::isInstance)
+                .map(JsonLines.class::cast);
     }
 
     /// Flushes the log. It stays configured for messages during shutdown.

@@ -9,7 +9,8 @@ import java.util.List;
 
 /// Provides the settings `log.level` and `log.format`.
 ///
-/// Core logs member events itself; this observer only passes the Raft term to the log.
+/// Core logs member events itself; this observer only passes the member's name and the Raft term to
+/// the log.
 public final class LogProvider implements ObserverProvider {
 
     static final String OWN_LOGGER = "concord";
@@ -39,6 +40,9 @@ public final class LogProvider implements ObserverProvider {
 
     @Override
     public Observer open(Settings settings) {
+        if (settings.isSet(Settings.NODE_ID)) { // not for the scratch store of the warm-up
+            Log.node(settings.get(Settings.NODE_ID));
+        }
         return event -> {
             if (event instanceof Event.LeaderChanged change) {
                 Log.term(change.term());

@@ -53,12 +53,13 @@ public final class Foreground {
     /// @return the exit code of a failure
     public int run(Settings settings, Optional<Path> file) {
         Server server = new Server(Concord::open, EndpointProvider.linked());
-        ShutdownHook hook = ShutdownHook.stopping(server, terminal);
+        ShutdownHook hook = ShutdownHook.stopping(server, settings, terminal);
         String reason;
         int code = ExitCode.FAILED;
         try {
             checkOwner(settings.get(Settings.DATA_DIR));
-            banner(settings, file, server.start(settings));
+            Server.Started started = server.start(settings);
+            banner(started.settings(), file, started.addresses());
             if (!notifySocket.isEmpty()) {
                 Systemd.ready(notifySocket);
             }
@@ -69,7 +70,7 @@ public final class Foreground {
             // supervisor.
             code = e.getCause() instanceof OutOfMemoryError ? ExitCode.HEAP_TOO_SMALL : code;
         }
-        server.stop(ShutdownHook.LIMIT);
+        server.stop(ShutdownHook.limit(settings));
         terminal.complain(reason);
         return hook.failed(code);
     }

@@ -24,6 +24,12 @@ public final class Server {
         Concord open(Settings settings, List<Observer> observers);
     }
 
+    /// A server that has started.
+    ///
+    /// @param settings with the name and address that the member has chosen
+    /// @param addresses the listen addresses
+    public record Started(Settings settings, List<String> addresses) {}
+
     private record Part(String name, AutoCloseable opened) {}
 
     private final System.Logger log = System.getLogger("concord");
@@ -40,11 +46,11 @@ public final class Server {
 
     /// Starts the member and its endpoints. After a failure, [#stop] closes the parts already open.
     ///
-    /// @return the listen addresses
     /// @throws concord.core.ConcordException.OpenFailed if a part cannot start
-    public List<String> start(Settings settings) {
-        Concord concord = opener.open(settings, List.of(this::hear));
+    public Started start(Settings given) {
+        Concord concord = opener.open(given, List.of(this::hear));
         parts.push(new Part("closing the store", concord));
+        Settings settings = concord.settings();
         List<String> addresses = new ArrayList<>();
         for (EndpointProvider provider : endpoints) {
             if (!provider.isEnabled(settings)) {
@@ -55,7 +61,7 @@ public final class Server {
             addresses.add(endpoint.address());
         }
         WarmUp.start(concord, endpoints);
-        return addresses;
+        return new Started(settings, addresses);
     }
 
     private void hear(Event event) {

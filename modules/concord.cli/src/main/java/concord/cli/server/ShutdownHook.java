@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
+import concord.core.Settings;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,20 +15,35 @@ import java.util.List;
 final class ShutdownHook {
 
     /// The time limit for stopping. The documented limit is five seconds, including the JVM's exit.
-    static final Duration LIMIT = Duration.ofMillis(4500);
+    private static final Duration LIMIT = Duration.ofMillis(4500);
+
+    /// The time after which a member with `cluster.leave-on-stop` gives up leaving.
+    private static final Duration LEAVE_LIMIT = Duration.ofSeconds(20);
 
     private final System.Logger log = System.getLogger("concord");
     private final Server server;
+    private final Duration limit;
     private final Terminal terminal;
     private volatile int exitCode = ExitCode.OK;
 
-    private ShutdownHook(Server server, Terminal terminal) {
+    private ShutdownHook(Server server, Duration limit, Terminal terminal) {
+        this.limit = limit;
         this.server = server;
         this.terminal = terminal;
     }
 
-    static ShutdownHook stopping(Server server, Terminal terminal) {
-        ShutdownHook hook = new ShutdownHook(server, terminal);
+    /// The time limit for stopping a member with these settings.
+    static Duration limit(Settings settings) {
+        boolean leaves =
+                Settings.known().stream()
+                        .anyMatch(it ->
+                                it.name().equals("cluster.leave-on-stop")
+                                        && settings.get(it).equals(true));
+        return leaves ? LIMIT.plus(LEAVE_LIMIT) : LIMIT;
+    }
+
+    static ShutdownHook stopping(Server server, Settings settings, Terminal terminal) {
+        ShutdownHook hook = new ShutdownHook(server, limit(settings), terminal);
         Runtime.getRuntime().addShutdownHook(new Thread(hook::run, "concord-stop"));
         return hook;
     }
@@ -44,7 +60,7 @@ final class ShutdownHook {
         if (exitCode == ExitCode.OK) {
             long start = System.nanoTime();
             log.log(INFO, "Stopping.");
-            List<String> unfinished = server.stop(LIMIT);
+            List<String> unfinished = server.stop(limit);
             if (unfinished.isEmpty()) {
                 log.log(
                         INFO,

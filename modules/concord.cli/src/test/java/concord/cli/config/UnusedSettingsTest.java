@@ -12,13 +12,16 @@ class UnusedSettingsTest {
     private enum Discovery {
         STATIC,
         DNS,
-        MULTICAST
+        MULTICAST,
+        CUSTOM
     }
 
     private static final List<Setting<?>> KNOWN =
             List.of(
                     Setting.flag("audit.enabled", false, ""),
                     Setting.flag("audit.reads", false, ""),
+                    Setting.flag("cluster.autopilot", false, ""),
+                    Setting.number("cluster.voters", 3, 1, 7, ""),
                     Setting.choice("cluster.discovery", Discovery.STATIC, ""),
                     Setting.text("cluster.secret", "", Pattern.compile(".*"), "", ""));
 
@@ -45,5 +48,14 @@ class UnusedSettingsTest {
                 List.of("cluster.secret has no effect while cluster.discovery is dns"),
                 warningsAfter("cluster.secret", "hidden"));
         assertEquals(List.of(), warningsAfter("cluster.discovery", "multicast"));
+    }
+
+    @Test
+    void theAutopilotUsesItsSettingsAndTheSecret() {
+        assertEquals(
+                List.of("cluster.voters has no effect while cluster.autopilot is false"),
+                warningsAfter("cluster.voters", "5"));
+        assertEquals(List.of(), warningsAfter("cluster.autopilot", "true"));
+        assertEquals(List.of(), warningsAfter("cluster.secret", "hidden"));
     }
 }

@@ -82,9 +82,55 @@ class ClusterCheckTest {
         assertEquals(
                 Finding.failed(
                         "quorum",
-                        "1 of 3 voters reachable: no quorum, writes fail",
-                        "start n2, n3"),
+                        "1 of 3 voters reachable: the majority is lost, writes fail",
+                        "start or reconnect n2, n3; if their data is gone for good, see 'concord cluster recover --help', or restore a backup"),
                 of("quorum", n1(MEMBERS.formatted("null", "null"))));
+    }
+
+    /// A member with the autopilot and without a leader.
+    private static ProbeResult seeing(String voters, String missing) {
+        String quorum =
+                "{'voters': [%s], 'learners': ['x', 'y'], 'missing': [%s], 'autopilot': true, 'decisions': []}";
+        return answered(
+                "a",
+                0,
+                "null",
+                "0.2.0",
+                "null, \"quorum\": " + quorum.formatted(voters, missing).replace('\'', '"'));
+    }
+
+    @Test
+    void learnersAddNoTolerance() {
+        assertEquals(
+                Finding.warning(
+                        "quorum",
+                        "2 of 2 voters reachable: no fault tolerance",
+                        "run at least three instances, with cluster.voters at 3 or more"),
+                of("quorum", seeing("'a', 'b'", "")));
+    }
+
+    @Test
+    void aMissingLearnerTakesNoTolerance() {
+        ProbeResult seen = seeing("'a', 'b', 'c'", "'y'");
+
+        assertEquals(
+                Finding.ok("quorum", "3 of 3 voters reachable: 1 can fail"), of("quorum", seen));
+        assertEquals(
+                Finding.warning(
+                        "learners",
+                        "1 of 2 learners reachable",
+                        "check y; writes do not need learners"),
+                of("learners", seen));
+    }
+
+    @Test
+    void aMemberThatIsCutOffDoesNotSpeakForTheCluster() {
+        assertEquals(
+                Finding.warning(
+                        "quorum",
+                        "2 of 3 voters reachable: one more failure stops writes",
+                        "start a, or another instance to take the vote"),
+                of("quorum", seeing("'a', 'b', 'c'", "'b', 'c'"), seeing("'a', 'b', 'c'", "'a'")));
     }
 
     @Test

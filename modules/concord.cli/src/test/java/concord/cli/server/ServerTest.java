@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +80,7 @@ class ServerTest {
     void endpointsStartAfterTheStoreAndStopBeforeIt() {
         Server server = server(endpoint("one"), endpoint("two"));
 
-        assertEquals(List.of("one", "two"), server.start(Settings.defaults()));
+        assertEquals(List.of("one", "two"), server.start(Settings.defaults()).addresses());
         assertEquals(List.of(), server.stop(LONG));
 
         assertEquals(
@@ -140,6 +141,15 @@ class ServerTest {
         assertEquals(List.of("answering on two"), server.stop(LONG));
 
         assertEquals("one closed with the store leader", happened.getLast());
+    }
+
+    @Test
+    void aMemberThatLeavesGetsTimeForItWithinTheUsualGracePeriod() {
+        Duration limit =
+                ShutdownHook.limit(Settings.parse(Map.of("cluster.leave-on-stop", "true")));
+
+        assertEquals(Duration.ofMillis(24_500), limit);
+        assertEquals(Duration.ofMillis(4_500), ShutdownHook.limit(Settings.defaults()));
     }
 
     @Test
