@@ -23,7 +23,7 @@ tests:
           - exp_labels: {severity: warning, job: concord, instance: n2}
             exp_annotations:
               summary: "n2 cannot be scraped"
-              description: "The member is down or cannot be reached. The cluster keeps working while a majority is up."
+              description: "The member is down or cannot be reached. The cluster keeps working while a majority of the voters is up."
       - eval_time: 3m
         alertname: ConcordNoLeader
 
@@ -43,7 +43,94 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "The cluster has no leader"
-              description: "Writes fail, and only reads with consistency eventual succeed. A majority of the members must run and reach each other."
+              description: "Writes fail, and only reads with consistency eventual succeed. A majority of the voters must run and reach each other."
+
+  - name: a voter that is replaced in time is no alert, but one that stays away is
+    interval: 1m
+    input_series:
+      - series: 'concord_cluster_failure_tolerance{job="concord", instance="n1"}'
+        values: "1 0 1x3 0x10"
+      - series: 'concord_cluster_voters_target{job="concord", instance="n1"}'
+        values: "3x16"
+      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+        values: "1x16"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ConcordLowTolerance
+      - eval_time: 10m
+        alertname: ConcordLowTolerance
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Only 0 more voters may fail"
+              description: "A voter is missing, or there are fewer instances than cluster.voters. Start it, or another instance."
+      - eval_time: 10m
+        alertname: ConcordMajorityLost
+
+  - name: a member that is cut off does not speak for the cluster
+    interval: 1m
+    input_series:
+      - series: 'concord_cluster_failure_tolerance{job="concord", instance="n1"}'
+        values: "1x10"
+      - series: 'concord_cluster_voters_target{job="concord", instance="n1"}'
+        values: "3x10"
+      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+        values: "1x10"
+      - series: 'concord_cluster_failure_tolerance{job="concord", instance="n4"}'
+        values: "-2x10"
+      - series: 'concord_cluster_voters_target{job="concord", instance="n4"}'
+        values: "3x10"
+      - series: 'concord_raft_is_leader{job="concord", instance="n4"}'
+        values: "0x10"
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS)
+        eval_time: 10m
+        exp_samples: []
+
+  - name: a standalone member tolerates as much as it should
+    interval: 1m
+    input_series:
+      - series: 'concord_cluster_failure_tolerance{job="concord", instance="n1"}'
+        values: "0x10"
+      - series: 'concord_cluster_voters_target{job="concord", instance="n1"}'
+        values: "1x10"
+      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+        values: "1x10"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ConcordLowTolerance
+
+  - name: one voter of three and a learner are left
+    interval: 1m
+    input_series:
+      - series: 'concord_cluster_failure_tolerance{job="concord", instance="n1"}'
+        values: "1 -1x5"
+      - series: 'concord_cluster_failure_tolerance{job="concord", instance="n4"}'
+        values: "1 -1x5"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: ConcordMajorityLost
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "The cluster has lost the majority of its voters"
+              description: "It does not recover without them. concord doctor names them: start them, or recover from a survivor or a backup."
+
+  - name: leader changes during a deployment are expected, and later ones are not
+    interval: 1m
+    input_series:
+      - series: 'concord_raft_leader_changes_total{job="concord", instance="n1"}'
+        values: "1+1x40"
+      - series: 'concord_autopilot_decision_timestamp_seconds{job="concord", instance="n1"}'
+        values: "1+60x10 600x30"
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS)
+        eval_time: 20m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS)
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="ConcordLeaderChanges"}', value: 1}
 
   - name: what is wrong for long enough is told, and nothing else
     interval: 1m

@@ -9,7 +9,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped"
-          description: "The member is down or cannot be reached. The cluster keeps working while a majority is up."
+          description: "The member is down or cannot be reached. The cluster keeps working while a majority of the voters is up."
 
       - alert: ConcordNoLeader
         expr: sum(concord_raft_is_leader{job="concord"}) == 0
@@ -18,7 +18,27 @@ groups:
           severity: critical
         annotations:
           summary: "The cluster has no leader"
-          description: "Writes fail, and only reads with consistency eventual succeed. A majority of the members must run and reach each other."
+          description: "Writes fail, and only reads with consistency eventual succeed. A majority of the voters must run and reach each other."
+
+      # Even the member that reaches the most voters reaches too few.
+      - alert: ConcordMajorityLost
+        expr: max(concord_cluster_failure_tolerance{job="concord"}) < 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "The cluster has lost the majority of its voters"
+          description: "It does not recover without them. concord doctor names them: start them, or recover from a survivor or a backup."
+
+      # The leader's view. The delay leaves the autopilot time to replace a voter.
+      - alert: ConcordLowTolerance
+        expr: max(concord_cluster_failure_tolerance{job="concord"} < floor((concord_cluster_voters_target{job="concord"} - 1) / 2) and concord_raft_is_leader{job="concord"} == 1)
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Only {{ $value }} more voters may fail"
+          description: "A voter is missing, or there are fewer instances than cluster.voters. Start it, or another instance."
 
       - alert: ConcordNotReady
         expr: concord_ready{job="concord"} == 0
@@ -38,8 +58,9 @@ groups:
           summary: "Member {{ $labels.member }} is {{ $value }} entries behind"
           description: "The member is down, or its disk or network is slow."
 
+      # Leadership moves on purpose while the autopilot replaces members.
       - alert: ConcordLeaderChanges
-        expr: increase(concord_raft_leader_changes_total{job="concord"}[15m]) > 4
+        expr: increase(concord_raft_leader_changes_total{job="concord"}[15m]) > 4 unless on () time() - max(concord_autopilot_decision_timestamp_seconds{job="concord"} > 0) < 15 * 60
         labels:
           severity: warning
         annotations:

@@ -118,7 +118,7 @@ final class MemberMetrics {
         Family members =
                 Family.gauge(
                         "concord_cluster_members",
-                        "Number of cluster members; reported by the leader.");
+                        "Number of voters and learners; reported by the leader.");
         Family lag =
                 Family.gauge(
                         "concord_raft_follower_lag_entries",

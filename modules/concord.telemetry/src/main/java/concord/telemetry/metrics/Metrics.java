@@ -56,6 +56,7 @@ final class Metrics implements Observer, OperatorPage {
             Concord of = member;
             if (of != null) {
                 all.addAll(MemberMetrics.collect(of.vitals(), of.memory()));
+                all.addAll(QuorumMetrics.collect(of.quorum(), of.settings()));
                 all.add(backupInterval(of.settings()));
             } else {
                 all.addAll(MemberMetrics.opening());

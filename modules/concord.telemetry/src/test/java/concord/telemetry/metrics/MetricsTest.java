@@ -220,6 +220,9 @@ class MetricsTest {
         assertEquals(1, value("concord_raft_is_leader"));
         assertEquals(1, value("concord_ready"));
         assertEquals(1, value("concord_cluster_members"));
+        assertEquals(1, value("concord_cluster_voters"));
+        assertEquals(1, value("concord_cluster_voters_target"));
+        assertEquals(0, value("concord_cluster_failure_tolerance"));
         assertTrue(value("concord_history_revisions") >= 3);
         assertTrue(value("concord_store_bytes") > 0);
         assertTrue(value("process_start_time_seconds") > 0);
