@@ -65,6 +65,7 @@ test('the findings of a limping cluster of seven come worst first', () => {
     id: `n${at}`,
     lag_entries,
   }));
+  const quorum = {voters: members.map(it => it.id), missing: ['n5', 'n6'], tolerance: 1};
   const sample = {
     commit_p50_us: 200_000,
     store_bytes: 95,
@@ -72,7 +73,7 @@ test('the findings of a limping cluster of seven come worst first', () => {
     disk_free_bytes: 1,
   };
   const found = findings(
-    {ready: true, leader: 'n0', members},
+    {ready: true, leader: 'n0', members, quorum},
     {
       time,
       skewMs: 900,
@@ -96,6 +97,13 @@ test('the findings of a limping cluster of seven come worst first', () => {
   assert.equal(checks('bad'), 'Disk,tls.cert');
   assert.equal(checks('warn'), 'Quorum,Lag,Elections,Failures,Commits,Memory,Open files,Clocks');
   assert.equal(found[2].text, '5 of 7 voters respond; 1 more may fail.');
+});
+
+test('a lost majority is named without a leader, and learners do not count', () => {
+  const quorum = {voters: ['a', 'b', 'c'], missing: ['b', 'c', 'e'], tolerance: -1};
+  const {text, advice} = findings({node: 'a', quorum}).find(it => it.check === 'Quorum');
+  assert.equal(text, '1 of 3 voters respond; the majority is lost.');
+  assert.match(advice, /^Start or reconnect b, c\. .*concord cluster recover/);
 });
 
 test('mixed versions and distant clocks name their members', () => {

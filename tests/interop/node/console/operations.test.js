@@ -182,6 +182,8 @@ test('the overview follows the loss of the leader, of the quorum and of its own 
   await cluster.members[other].kill();
   await tab.page.reload();
   await tab.see('Start the missing members');
+  await tab.see('1 of 3 voters respond; the majority is lost');
+  await tab.see('unreachable voter', tab.row('Members', other));
   await tab.texts('.verdict', ['Unhealthy']);
   await tab.assertAccessible();
 

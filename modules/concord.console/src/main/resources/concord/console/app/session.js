@@ -18,9 +18,8 @@ export function useSessionState() {
     POLL_MS,
   );
   const identity = useCall(get('/whoami'), 5 * POLL_MS);
-  // Only a leader reports the members, so the last list is kept for the time without one.
   const members = useRef([]);
-  members.current = status.data?.members ?? members.current;
+  if (status.data) members.current = status.data.members ?? named(status.data, members.current);
   return {
     status: status.data,
     error: status.error,
@@ -28,6 +27,12 @@ export function useSessionState() {
     identity,
     ...permissions(identity.data?.grants ?? []),
   };
+}
+
+/** Without a leader only the names are known, so the addresses come from the last list. */
+function named({quorum: {voters, learners}}, last) {
+  const address = id => last.find(member => member.id === id)?.address;
+  return [...voters, ...learners].sort().map(id => ({id, address: address(id)}));
 }
 
 /** Decides which actions are offered. The server still checks every request. */

@@ -1,5 +1,6 @@
 // Membership and leadership.
 import {del, get, post} from '../api/http.js';
+import {dateTime} from '../lib/format.js';
 import {useCall} from '../lib/hooks.js';
 import {html} from '../lib/preact.js';
 import {POLL_MS, useSession} from '../session.js';
@@ -11,6 +12,7 @@ import {MemberTable} from '../ui/members.js';
 export default function Members() {
   const {status, members, isAdmin} = useSession();
   const peers = useCall(get('/vitals'), POLL_MS).data?.peers;
+  const {quorum} = status;
   const hasNetwork = members.some(member => member.address);
   const actions = ({id, role, lag_entries}) => html`
     ${role === 'follower' && lag_entries !== null && html`<${Transfer} id=${id} />`}
@@ -24,13 +26,30 @@ export default function Members() {
   };
   return html`
     <${Page} title="Members"
-      about="Writes need a majority: three members survive one failure, five survive two."
-      actions=${isAdmin && hasNetwork && html`<${Compare} /><${Add} />`}>
+      about="Writes need a majority of the voters: three survive one failure, five survive two."
+      actions=${isAdmin && hasNetwork && html`<${Compare} />${!quorum.autopilot && html`<${Add} />`}`}>
+      ${quorum.tolerance < 0 && html`<${Notice} tone="bad">${status.problem}<//>`}
       <${Card}>
         <${MemberTable} peers=${peers} actions=${isAdmin && members.length > 1 && actions} />
       <//>
+      <${Quorum} quorum=${quorum} />
       <${Card} title="Raft state of ${status.node}"><${Facts} items=${facts} /><//>
     <//>`;
+}
+
+function Quorum({quorum: {voters, learners, missing, tolerance, autopilot, decisions}}) {
+  const facts = {
+    Voters: voters.length,
+    Learners: learners.length,
+    Missing: missing.join(', ') || 'none',
+    'Voters that may fail': tolerance < 0 ? 'the majority is lost' : tolerance,
+    Autopilot: autopilot ? 'on' : 'off',
+  };
+  const columns = {Time: it => dateTime(it.time), Decision: it => it.reason};
+  const table = html`
+    <${Table} label="Decisions" columns=${columns} rows=${decisions.toReversed()}
+      empty="The autopilot has changed nothing yet." />`;
+  return html`<${Card} title="Quorum"><${Facts} items=${facts} />${autopilot && table}<//>`;
 }
 
 const Add = () => html`
@@ -53,7 +72,7 @@ const Transfer = ({id}) => html`
 const Remove = ({id, isThis}) => html`
   <${Action} label="Remove" title="Remove ${id} from the cluster?" danger done="Member removed"
     request=${() => del('/cluster/members', {id})}>
-    <p>The member stops voting and serving, and the cluster may tolerate fewer failures.</p>
+    <p>The member stops serving. Without a voter, the cluster may tolerate fewer failures.</p>
     ${isThis && html`<${Notice} tone="warn">This console will stop working with it.<//>`}
     <${TypeToConfirm} word="remove" />
   <//>`;

@@ -10,9 +10,13 @@ export function MemberTable({peers = [], actions}) {
   const isCurrent = status.members && !error;
   const isThis = member => member.id === status.node;
   const role = member => {
-    if (!isCurrent) return html`<${Badge}>unknown<//>`;
-    if (member.lag_entries === null) return html`<${Badge} tone="bad">unreachable<//>`;
-    return html`<${Badge} tone=${member.role === 'leader' ? 'accent' : ''}>${member.role}<//>`;
+    if (error) return html`<${Badge}>unknown<//>`;
+    const {voters, missing} = status.quorum;
+    const seat = voters.includes(member.id) ? 'voter' : 'learner';
+    if (member.lag_entries === null || (!isCurrent && missing.includes(member.id)))
+      return html`<${Badge} tone="bad">unreachable ${seat}<//>`;
+    const tone = member.role === 'leader' ? 'accent' : '';
+    return html`<${Badge} tone=${tone}>${member.role ?? seat}<//>`;
   };
   const version = member => {
     const report = isThis(member) ? status : peers.find(peer => peer.id === member.id);
@@ -24,11 +28,11 @@ export function MemberTable({peers = [], actions}) {
     Role: role,
     Lag: ({lag_entries: lag}) =>
       isCurrent && lag !== null ? count(lag, 'entry', 'entries') : NONE,
-    'Raft address': member => member.address ?? 'no network',
+    'Raft address': ({address}) => (address === null ? 'no network' : (address ?? NONE)),
     Version: version,
     Actions: isCurrent && actions,
   };
   return html`
     <${Table} label="Members" columns=${columns} id="id" rows=${members}
-      empty="Only a leader can list the members, and none responds." />`;
+      empty="This member has not joined a cluster yet." />`;
 }

@@ -30,25 +30,26 @@ export function findings(status, vitals) {
   const checks = {
     Server: server(status),
     Leader: status && leader(status),
-    Quorum: status?.members && quorum(status.members),
+    Quorum: status?.quorum?.voters.length && quorum(status.quorum),
     Lag: status?.members && lag(status.members),
     Versions: status && vitals && versions(status, vitals.peers),
-    ...(status && vitals?.samples.length && ofVitals(vitals)),
+    ...(status && vitals?.samples.length && ofVitals(vitals, status.quorum?.decisions?.at(-1))),
   };
   const found = Object.entries(checks).map(([check, finding]) => ({check, ...finding}));
   return ['bad', 'warn', 'good'].flatMap(tone => found.filter(finding => finding.tone === tone));
 }
 
-function ofVitals(vitals) {
+function ofVitals(vitals, decision) {
   const now = Date.parse(vitals.time);
-  const recent = vitals.events.filter(event => now - Date.parse(event.time) < RECENT_MS);
+  const isRecent = event => now - Date.parse(event?.time) < RECENT_MS;
+  const recent = vitals.events.filter(isRecent);
   const failure = recent.map(event => EVENTS[event.type]).findLast(kind => kind.isFailure);
   const certificates = Object.entries(vitals.certificates).map(([name, expiry]) => [
     name,
     certificate(name, expiry, now),
   ]);
   return {
-    Elections: elections(recent),
+    Elections: !isRecent(decision) && elections(recent), // the autopilot moves leadership on purpose
     Failures: failure && warn(failure.text, SEE_LOG),
     Commits: commits(vitals.samples),
     Memory: memory(vitals.samples.at(-1)),
@@ -74,19 +75,27 @@ function leader({leader, term, members}) {
   );
 }
 
-function quorum(members) {
-  const voters = members.filter(member => member.role !== 'learner');
-  const silent = voters.filter(member => member.lag_entries === null).map(member => member.id);
-  const responding = voters.length - silent.length;
-  const spare = responding - Math.floor(voters.length / 2) - 1;
-  const text = `${responding} of ${voters.length} voters respond`;
-  const advice = `Start ${silent.join(', ')}, or use 'concord cluster replace'.`;
-  if (spare < 0) return bad(`${text}; writes have stopped.`, advice);
-  if (silent.length) return warn(`${text}; ${spare || 'no'} more may fail.`, advice);
+function quorum({voters, missing, tolerance, autopilot}) {
+  const silent = voters.filter(id => missing.includes(id));
+  const names = silent.join(', ');
+  const text = `${voters.length - silent.length} of ${voters.length} voters respond`;
+  if (tolerance < 0)
+    return bad(
+      `${text}; the majority is lost.`,
+      `Start or reconnect ${names}. If their data is gone for good, see 'concord cluster recover'.`,
+    );
+  const other = autopilot ? 'another instance to take the vote' : "use 'concord cluster replace'";
+  if (silent.length)
+    return warn(`${text}; ${tolerance || 'no'} more may fail.`, `Start ${names}, or ${other}.`);
+  if (autopilot && !tolerance)
+    return warn(
+      `${text}; none may fail.`,
+      'Run at least three instances, with cluster.voters at 3 or more.',
+    );
   return good(
     voters.length === 1
       ? 'One member, without redundancy.'
-      : `${text}; ${spare || 'none'} may fail.`,
+      : `${text}; ${tolerance || 'none'} may fail.`,
   );
 }
 
