@@ -3,7 +3,6 @@ package concord.spring;
 import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Status;
-import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,32 +27,27 @@ public class HealthAutoConfiguration {
     @ConditionalOnMissingBean(name = "concordHealthIndicator")
     HealthIndicator concordHealthIndicator(
             ObjectProvider<Concord> member, ObjectProvider<Client> client) {
-        Concord own = member.getIfAvailable();
-        return new StatusHealth(own == null ? client.getObject()::status : own::status);
+        return new StatusHealth(ClusterView.of(member, client));
     }
 
     private static final class StatusHealth extends AbstractHealthIndicator {
 
-        private final Supplier<Status> source;
+        private final ClusterView view;
 
-        StatusHealth(Supplier<Status> source) {
+        StatusHealth(ClusterView view) {
             super("cannot read the status of the store");
-            this.source = source;
+            this.view = view;
         }
 
         @Override
         protected void doHealthCheck(Health.Builder health) {
-            Status status = source.get();
+            Status status = view.status().get();
             if (status.ready()) {
                 health.up();
             } else {
                 health.outOfService();
             }
-            health.withDetail("node", status.node())
-                    .withDetail("role", status.role().name().toLowerCase(java.util.Locale.ROOT))
-                    .withDetail("revision", status.revision());
-            status.leader().ifPresent(leader -> health.withDetail("leader", leader));
-            status.problem().ifPresent(problem -> health.withDetail("problem", problem));
+            health.withDetails(ClusterView.details(status, view.quorum().get()));
         }
     }
 }

@@ -1,20 +1,25 @@
 package concord.spring;
 
-import concord.core.spi.MemberDiscovery;
-import java.util.Optional;
 import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.scheduling.TaskScheduler;
 
 /// Auto-configures an embedded member and its `Store` bean, unless a client or another store is
 /// defined. Its settings are the `concord.*` properties. Spring closes it after the beans that
@@ -28,16 +33,34 @@ public class MemberAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Concord concord(Environment environment, ObjectProvider<Observer> observers, Optional<MemberDiscovery> discovery) {
+    Concord concord(
+            Environment environment,
+            ObjectProvider<Observer> observers,
+            Optional<MemberDiscovery> discovery) {
         Settings settings = MemberProperties.of(environment);
         List<Observer> all = observers.orderedStream().toList();
         return Binder.get(environment).bind("concord.in-memory", Boolean.class).orElse(false)
                 ? Concord.inMemory(settings, all, Surroundings.REAL)
-                : discovery.map(it -> Concord.open(settings, all, it)).orElseGet(() -> Concord.open(settings, all));
+                : discovery
+                        .map(it -> Concord.open(settings, all, it))
+                        .orElseGet(() -> Concord.open(settings, all));
     }
 
     @Bean
     Store concordStore(Concord concord) {
         return concord.store();
+    }
+
+    /// Spring stops the web server before it destroys any bean, but a scheduler or executor that
+    /// awaits its tasks does so only when it is destroyed itself. That must precede the member.
+    @Bean
+    SmartInitializingSingleton concordClosesLast(ConfigurableListableBeanFactory beans) {
+        return () -> {
+            for (String member : beans.getBeanNamesForType(Concord.class, false, false)) {
+                Stream.of(TaskScheduler.class, Executor.class)
+                        .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, false, false)))
+                        .forEach(runner -> beans.registerDependentBean(member, runner));
+            }
+        };
     }
 }

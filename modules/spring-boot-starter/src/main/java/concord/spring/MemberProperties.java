@@ -18,7 +18,7 @@ final class MemberProperties {
 
     /// The properties under the prefix that are not member settings.
     private static final List<ConfigurationPropertyName> OTHERS =
-            Stream.of("client", "in-memory", "cache.ttl", "locks.ttl")
+            Stream.of("client", "in-memory", "readiness", "cache.ttl", "locks.ttl")
                     .map(MemberProperties::name)
                     .toList();
 

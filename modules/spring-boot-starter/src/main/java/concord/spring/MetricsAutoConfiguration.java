@@ -1,7 +1,6 @@
 package concord.spring;
 
 import concord.core.Concord;
-import concord.core.Status;
 import concord.core.spi.Observer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -33,15 +32,48 @@ public class MetricsAutoConfiguration {
     @Bean
     MeterBinder concordGauges(Concord concord) {
         return meters -> {
-            gauge(meters, concord, "concord.keys", "Number of keys in the store.", Status::keys);
-            gauge(meters, concord, "concord.bytes", "Bytes of keys and values.", Status::bytes);
-            gauge(meters, concord, "concord.revision", "The store's revision.", Status::revision);
+            gauge(
+                    meters,
+                    concord,
+                    "concord.keys",
+                    "Number of keys in the store.",
+                    it -> it.status().keys());
+            gauge(
+                    meters,
+                    concord,
+                    "concord.bytes",
+                    "Bytes of keys and values.",
+                    it -> it.status().bytes());
+            gauge(
+                    meters,
+                    concord,
+                    "concord.revision",
+                    "The store's revision.",
+                    it -> it.status().revision());
             gauge(
                     meters,
                     concord,
                     "concord.ready",
                     "1 while the member serves reads and writes.",
-                    status -> status.ready() ? 1 : 0);
+                    it -> it.status().ready() ? 1 : 0);
+            gauge(
+                    meters,
+                    concord,
+                    "concord.voters",
+                    "Members that vote.",
+                    it -> it.quorum().voters().size());
+            gauge(
+                    meters,
+                    concord,
+                    "concord.learners",
+                    "Members without a vote.",
+                    it -> it.quorum().learners().size());
+            gauge(
+                    meters,
+                    concord,
+                    "concord.tolerance",
+                    "How many more voters may fail; negative if the majority is lost.",
+                    it -> it.quorum().tolerance());
         };
     }
 
@@ -50,9 +82,7 @@ public class MetricsAutoConfiguration {
             Concord concord,
             String name,
             String description,
-            ToDoubleFunction<Status> value) {
-        Gauge.builder(name, concord, it -> value.applyAsDouble(it.status()))
-                .description(description)
-                .register(meters);
+            ToDoubleFunction<Concord> value) {
+        Gauge.builder(name, concord, value).description(description).register(meters);
     }
 }

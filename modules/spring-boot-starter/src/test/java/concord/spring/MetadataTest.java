@@ -59,6 +59,12 @@ class MetadataTest {
                 "false");
         add(
                 all,
+                "concord.readiness",
+                "java.lang.Boolean",
+                "Whether the application is ready only while its member is.",
+                "true");
+        add(
+                all,
                 "concord.locks.ttl",
                 time,
                 "How long a lock stays locked after its holder's process has died.",

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,8 +17,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -32,6 +35,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /// Tests the beans that the starter configures for various properties.
 class StarterTest {
@@ -71,6 +75,32 @@ class StarterTest {
                         context.getBean(Store.class).get("greeting", String.class).orElseThrow()));
     }
 
+    @Test
+    void theMemberMayChooseWhatTheApplicationDoesNotSet() {
+        inMemory.run(context ->
+                assertFalse(context.getBean(Concord.class).settings().isSet(Settings.NODE_ID)));
+    }
+
+    @Test
+    void aJobThatIsAwaitedStillHasTheStore() {
+        List<Boolean> ready = new ArrayList<>();
+        AtomicReference<Concord> member = new AtomicReference<>();
+        inMemory.withBean(
+                        ThreadPoolTaskScheduler.class,
+                        () ->
+                                new ThreadPoolTaskScheduler() {
+                                    private static final long serialVersionUID = 1;
+
+                                    @Override
+                                    public void shutdown() {
+                                        ready.add(requireNonNull(member.get()).status().ready());
+                                        super.shutdown();
+                                    }
+                                })
+                .run(context -> member.set(context.getBean(Concord.class)));
+        assertEquals(List.of(true), ready);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"data.dri", "locks.tll", "cache.tll"})
     void anUnknownPropertyStopsTheStart(String name) {
@@ -93,6 +123,8 @@ class StarterTest {
             var health = requireNonNull(context.getBean(HealthIndicator.class).health());
             assertEquals(Status.UP, health.getStatus());
             assertEquals("n1", health.getDetails().get("leader"));
+            assertEquals(List.of("n1"), health.getDetails().get("voters"));
+            assertEquals(0, health.getDetails().get("tolerance"));
             var puts =
                     context.getBean(MeterRegistry.class)
                             .get("concord.operations")

@@ -1,0 +1,80 @@
+package concord.spring;
+
+import concord.core.ConcordException;
+import concord.core.Member;
+import concord.core.Quorum;
+import concord.core.Status;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+
+/// The actuator endpoint `concord`, which shows and changes the members. Changes need
+/// `management.endpoint.concord.access=unrestricted`.
+@Endpoint(id = "concord", defaultAccess = Access.READ_ONLY)
+final class MembersEndpoint {
+
+    private final ClusterView view;
+
+    MembersEndpoint(ClusterView view) {
+        this.view = view;
+    }
+
+    /// Returns who votes and what the autopilot did, and the leader's list if there is a leader.
+    @ReadOperation
+    public Map<String, Object> members() {
+        Status status = view.status().get();
+        Optional<Quorum> quorum = view.quorum().get();
+        Map<String, Object> all = ClusterView.details(status, quorum);
+        quorum.ifPresent(it ->
+                all.put("decisions", it.decisions().stream().map(ClusterView::details).toList()));
+        if (status.leader().isPresent()) {
+            try {
+                all.put(
+                        "members",
+                        view.cluster().members().stream().map(MembersEndpoint::details).toList());
+            } catch (ConcordException.Unavailable e) {
+                all.put("problem", String.valueOf(e.getMessage()));
+            }
+        }
+        return all;
+    }
+
+    private static Map<String, Object> details(Member member) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("id", member.id());
+        details.put("address", member.address());
+        details.put("role", member.role().toString());
+        if (member.lagEntries() >= 0) {
+            details.put("lagEntries", member.lagEntries());
+        }
+        return details;
+    }
+
+    /// Transfers leadership to a voter.
+    @WriteOperation
+    public void transfer(String leader) {
+        change(() -> view.cluster().transfer(leader));
+    }
+
+    /// Removes a member, which then stops.
+    @DeleteOperation
+    public void remove(@Selector String id) {
+        change(() -> view.cluster().remove(id));
+    }
+
+    private static void change(Runnable change) {
+        try {
+            change.run();
+        } catch (ConcordException.NotFound | ConcordException.InvalidRequest e) {
+            String why = String.valueOf(e.getMessage());
+            throw new InvalidEndpointRequestException(why, why, e);
+        }
+    }
+}
