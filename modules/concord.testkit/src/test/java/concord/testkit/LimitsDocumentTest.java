@@ -31,7 +31,8 @@ class LimitsDocumentTest {
 
     @Test
     void limitsWithAPublicConstantMatchIt() throws IOException {
-        assertEquals(Cluster.MAX_MEMBERS, limit("Members"));
+        assertEquals(Cluster.MAX_MEMBERS, limit("Voters"));
+        assertEquals(Cluster.MAX_INSTANCES, limit("Members with"));
         assertEquals(Key.MAX_BYTES, limit("Key length"));
         assertEquals(Lifetime.LONGEST_TTL.toDays(), limit("TTL"));
         assertEquals(Txn.RESULTS_MAX_BYTES >> 20, limit("Results"));

@@ -1,16 +1,26 @@
 package concord.system.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Setting;
+import concord.core.Settings;
 import concord.image.Image;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The files that start containers.
 class ContainerFilesTest {
@@ -24,6 +34,38 @@ class ContainerFilesTest {
 
     private static MatchResult found(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow();
+    }
+
+    /// The variables that a manifest or Compose file sets, with a value for each secret.
+    static Map<String, String> variables(String file) throws IOException {
+        return Pattern.compile("(?m)^[^#$\\n]*?(CONCORD_\\w+)(?:(?:: |, value: )\"?([\\w.:-]+))?")
+                .matcher(text(file))
+                .results()
+                .collect(
+                        Collectors.toMap(
+                                it -> it.group(1),
+                                it -> Objects.requireNonNullElse(it.group(2), "0123456789abcdef")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deploy/kubernetes/autopilot.yaml", "deploy/docker/compose.yaml"})
+    void instancesThatComeAndGoHaveTheSettingsOfTheManual(String file) throws IOException {
+        Map<String, String> variables = variables(file);
+        Map<String, String> texts = new HashMap<>();
+        for (Setting<?> setting : Settings.known()) {
+            Optional.ofNullable(variables.get(setting.environmentVariable()))
+                    .ifPresent(text -> texts.put(setting.name(), text));
+        }
+
+        assertFalse(Settings.parse(texts).isSet(Settings.NODE_ID));
+        assertEquals(
+                Pattern.compile("(?m)^  ([a-z-]+): ")
+                        .matcher(found("(?s)```yaml(.*?)```", text("docs/autopilot.md")).group(1))
+                        .results()
+                        .map(it -> "cluster." + it.group(1))
+                        .sorted()
+                        .toList(),
+                texts.keySet().stream().filter(it -> it.startsWith("cluster.")).sorted().toList());
     }
 
     @Test

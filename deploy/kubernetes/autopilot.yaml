@@ -1,0 +1,168 @@
+# Instances of Concord that come and go, without volumes: the cluster manages its own members. The
+# data lives only as long as one instance does. Create the secret, then apply this file:
+#   kubectl create secret generic concord-autopilot --from-literal=cluster-secret="$(openssl rand -hex 32)" \
+#     --from-literal=root-token="ccd_$(openssl rand -base64 32 | tr '/+' '_-' | tr -d '=')"
+#   kubectl apply -f deploy/kubernetes/autopilot.yaml
+# Clients in the Kubernetes cluster connect to http://concord-autopilot:4000.
+apiVersion: v1
+kind: Service
+metadata:
+  name: concord-autopilot
+  labels: {app.kubernetes.io/name: concord-autopilot}
+spec:
+  selector: {app.kubernetes.io/name: concord-autopilot}
+  ports:
+    - {name: http, port: 4000, targetPort: http}
+---
+# This name resolves to all members, ready or not. They use it to discover each other.
+apiVersion: v1
+kind: Service
+metadata:
+  name: concord-autopilot-members
+  labels: {app.kubernetes.io/name: concord-autopilot}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: concord-autopilot}
+  ports:
+    - {name: raft, port: 7000, targetPort: raft}
+    - {name: metrics, port: 9568, targetPort: metrics}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: concord-autopilot
+  labels: {app.kubernetes.io/name: concord-autopilot}
+automountServiceAccountToken: false
+---
+# Nodes are drained one pod at a time, so each vote finds a successor.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: concord-autopilot
+  labels: {app.kubernetes.io/name: concord-autopilot}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: concord-autopilot}
+---
+# HTTP and gRPC are open to clients, Raft only to members. Metrics need no token, so they are open
+# only to Prometheus, selected by the label that its charts set.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: concord-autopilot
+  labels: {app.kubernetes.io/name: concord-autopilot}
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: concord-autopilot}
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - {protocol: TCP, port: http}
+    - from:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: concord-autopilot}
+      ports:
+        - {protocol: TCP, port: raft}
+    - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels: {app.kubernetes.io/name: prometheus}
+      ports:
+        - {protocol: TCP, port: metrics}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: concord-autopilot
+  labels: {app.kubernetes.io/name: concord-autopilot}
+spec:
+  replicas: 3
+  # An old pod stops only when a new one has caught up and can take its vote.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector:
+    matchLabels: {app.kubernetes.io/name: concord-autopilot}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: concord-autopilot}
+    spec:
+      serviceAccountName: concord-autopilot
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      # 5 s before the stop, and up to 25 s to leave the cluster and exit.
+      terminationGracePeriodSeconds: 35
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      # A node that fails with two of the three voters takes the majority with it. Use DoNotSchedule
+      # if there are at least three nodes.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: concord-autopilot}
+      containers:
+        - name: concord
+          image: concord:0.1.0
+          ports:
+            - {name: http, containerPort: 4000}
+            - {name: raft, containerPort: 7000}
+            - {name: metrics, containerPort: 9568}
+          env:
+            - {name: CONCORD_CLUSTER_AUTOPILOT, value: "true"}
+            - {name: CONCORD_CLUSTER_DISCOVERY, value: dns}
+            - {name: CONCORD_CLUSTER_DNS_NAME, value: concord-autopilot-members}
+            - {name: CONCORD_CLUSTER_BOOTSTRAP_EXPECT, value: "3"}
+            - {name: CONCORD_CLUSTER_LEAVE_ON_STOP, value: "true"}
+            - name: CONCORD_CLUSTER_SECRET
+              valueFrom:
+                secretKeyRef: {name: concord-autopilot, key: cluster-secret}
+            - {name: CONCORD_METRICS_HOST, value: 0.0.0.0}
+            - {name: CONCORD_AUTH_ENABLED, value: "true"}
+            - name: CONCORD_ROOT_TOKEN
+              valueFrom:
+                secretKeyRef: {name: concord-autopilot, key: root-token}
+          # The pod keeps answering while it is removed from the service. Otherwise clients that
+          # are still routed to it would be refused.
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}
+          # A member opens HTTP when it has a cluster. A restart does not help it to form or join
+          # one, so the probe allows a day.
+          startupProbe:
+            tcpSocket: {port: http}
+            periodSeconds: 1
+            failureThreshold: 86400
+          # The metrics port stays plain HTTP when clients need TLS and a certificate, which the
+          # kubelet does not have.
+          livenessProbe:
+            httpGet: {path: /livez, port: metrics}
+            periodSeconds: 10
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 2
+          resources:
+            requests: {cpu: 500m, memory: 1Gi}
+            limits: {memory: 1Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: data
+          emptyDir: {}
+        - name: tmp
+          emptyDir: {sizeLimit: 64Mi}
