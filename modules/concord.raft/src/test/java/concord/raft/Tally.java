@@ -57,6 +57,11 @@ final class Tally implements Machine {
         return isNext || !origin.isKnown();
     }
 
+    /// As after a thousand other members have written. Call it while nothing is applied.
+    void forgetSessions() {
+        sessions.clear();
+    }
+
     @Override
     public Optional<Origin> last(String node) {
         return Optional.ofNullable(sessions.get(node));
