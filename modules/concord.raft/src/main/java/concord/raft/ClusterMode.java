@@ -15,6 +15,7 @@ import concord.raft.disk.GroupFiles;
 import concord.raft.disk.PartialLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.form.ClusterId;
+import concord.raft.form.Consent;
 import concord.raft.form.Formation;
 import concord.raft.form.Introduction;
 import concord.raft.form.Waiting;
@@ -50,9 +51,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
@@ -64,15 +62,6 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
-    /// How long startup waits for a leader. The member opens even without one, since it may be the
-    /// first to restart.
-    private static final long READY_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /// A join that takes longer is reported.
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final long PAUSE_MILLIS = 10;
-
     private final Settings settings;
     private final boolean hasAutopilot;
     private final Components member;
@@ -83,6 +72,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Discovery discovery;
     private final Links links;
     private final Followers followers = new Followers();
+    private final Consent consent;
     private final Formation formation;
     private final Optional<ClusterId> known;
     private final RaftMember raft;
@@ -138,11 +128,12 @@ final class ClusterMode extends RatisMode implements ClusterView {
         var rules =
                 new Formation.Rules(
                         name, expected, network.isStatic() && !hasAutopilot, hasAutopilot);
-        this.formation = new Formation(self, rules, waiting, discovery, links, directory);
+        this.consent = new Consent(self, rules, links, directory);
+        this.formation = new Formation(self, rules, waiting, discovery, links, consent);
         this.removal = new Removal(self.id());
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
-                    .prepare(formation.founders(known.get().toString()));
+                    .prepare(consent.founders(known.get().toString()));
         }
         this.raft =
                 new RaftMember(
@@ -154,8 +145,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                 directory.raft(),
                                 new PeerService(
                                         new PeerRequestHandler(
-                                                this, self.id(), name, formation, followers,
-                                                member)),
+                                                this, self.id(), name, consent, followers, member)),
                                 new GrpcTransport.Parts(
                                         links,
                                         addresses,
@@ -215,7 +205,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
             throw known.map(it -> StoredMembership.explain(directory.group(it), e)).orElse(e);
         }
         if (known.isPresent()) {
-            enter(known.get(), formation.founders(known.get().toString()));
+            enter(known.get(), consent.founders(known.get().toString()));
             return;
         }
         Formation.Outcome outcome = formation.await();
@@ -273,63 +263,21 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     CompletableFuture<Void> learnTime() {
-        assert !formation.precedesJoin(raft.configuration().orElseThrow().getLogEntryIndex())
+        assert !consent.precedesJoin(raft.configuration().orElseThrow().getLogEntryIndex())
                 : "a leader has every committed entry (Raft paper, §5.4.1)";
         return maintenance.learnTime();
     }
 
-    /// A member that the autopilot has yet to admit waits until it has caught up.
     @Override
     public void awaitReady(Supplier<@Nullable String> stopped) {
-        boolean isJoining = hasAutopilot && formation.founders(idText).isEmpty() && !isMember();
-        long begun = System.nanoTime();
-        CompletableFuture<Void> passed = null;
-        while (stopped.get() == null
-                && (isJoining || System.nanoTime() - begun < READY_LIMIT_NANOS)) {
-            if (isJoining && System.nanoTime() - begun > QUIET_NANOS) {
-                waiting.say(joinProgress());
-                waiting.requireTime();
-            }
-            try {
-                if (passed == null || passed.isCompletedExceptionally()) {
-                    passed = barrier.pass(Consistency.LEADER);
-                }
-                passed.get(50, TimeUnit.MILLISECONDS);
-                // This member may be elected at any moment, and then needs the log time.
-                otherLeader().map(maintenance::askClock).ifPresent(CompletableFuture::join);
-                if (announcer.isKnown() && (!isJoining || isMember())) {
-                    learnCapabilities();
-                    return;
-                }
-                Thread.sleep(PAUSE_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ConcordException.OpenFailed("interrupted while opening", e);
-            } catch (ExecutionException | TimeoutException e) {
-                LOG.log(System.Logger.Level.TRACE, "no leader yet", e);
-            }
+        Opening opening = new Opening(self, this, barrier, maintenance, announcer);
+        boolean isServed =
+                hasAutopilot && consent.founders(idText).isEmpty() && !isMember()
+                        ? opening.awaitAdmission(name, waiting, this::refusal, stopped)
+                        : opening.awaitLeader(stopped);
+        if (isServed) {
+            learnCapabilities();
         }
-        announcer
-                .refusal()
-                .ifPresent(why -> {
-                    throw new ConcordException.OpenFailed(why);
-                });
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "Member {0} started without a leader: it serves only eventual reads"
-                        + " until a majority of the members is reachable.",
-                self.id());
-    }
-
-    private String joinProgress() {
-        return "Waiting to join cluster "
-                + name
-                + ": "
-                + refusal()
-                        .orElse(
-                                raft.term() > 0
-                                        ? "this member is catching up."
-                                        : "no leader has contacted " + self + " yet.");
     }
 
     private Optional<String> refusal() {
@@ -477,7 +425,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         noteApplied(configuration);
         long index = configuration.getLogEntryIndex();
         decisions.applied(
-                Lineup.of(configuration), !isReplayed(index) && !formation.precedesJoin(index));
+                Lineup.of(configuration), !isReplayed(index) && !consent.precedesJoin(index));
         if (hasAutopilot && raft.configuration().isPresent()) {
             forgetDeparted(Lineup.names(Lineup.everyone(configuration)));
         }
@@ -491,7 +439,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     /// A rebuilt member must not take its predecessor's removal for its own.
     private void noteApplied(RaftConfiguration configuration) {
-        if (!formation.precedesJoin(configuration.getLogEntryIndex())) {
+        if (!consent.precedesJoin(configuration.getLogEntryIndex())) {
             removal.applied(configuration);
         }
     }
@@ -555,7 +503,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     void end() {
-        formation.close();
+        consent.close();
         router.close();
         maintenance.close();
         barrier.close();

@@ -5,7 +5,7 @@ import concord.core.Consistency;
 import concord.raft.commit.LogEntry;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.form.ClusterId;
-import concord.raft.form.Formation;
+import concord.raft.form.Consent;
 import concord.raft.form.Introduction;
 import concord.raft.form.Json;
 import concord.raft.members.RaftCluster;
@@ -35,7 +35,7 @@ final class PeerRequestHandler implements PeerService.Handler {
     private final ClusterMode mode;
     private final String node;
     private final String cluster;
-    private final Formation formation;
+    private final Consent consent;
     private final Followers followers;
     private final RaftMode.Components member;
 
@@ -44,13 +44,13 @@ final class PeerRequestHandler implements PeerService.Handler {
             ClusterMode mode,
             String node,
             String cluster,
-            Formation formation,
+            Consent consent,
             Followers followers,
             RaftMode.Components member) {
         this.mode = mode;
         this.node = node;
         this.cluster = cluster;
-        this.formation = formation;
+        this.consent = consent;
         this.followers = followers;
         this.member = member;
     }
@@ -95,7 +95,7 @@ final class PeerRequestHandler implements PeerService.Handler {
     private Introduction introduction() {
         Optional<ClusterId> own = mode.id();
         if (own.isEmpty()) {
-            return formation.introduction();
+            return consent.introduction();
         }
         Optional<RaftConfiguration> now = mode.raft().configuration();
         List<Peer> members =
@@ -163,7 +163,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                             new IllegalStateException(node + " is in another cluster"));
         }
         try {
-            return done(formation.answer(request.from(), step));
+            return done(consent.answer(request.from(), step));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

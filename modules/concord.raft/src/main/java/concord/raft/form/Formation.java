@@ -1,6 +1,5 @@
 package concord.raft.form;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
 import concord.raft.discovery.Discovery;
 import concord.raft.peer.Endpoint;
@@ -48,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class Formation {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
-    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+    static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     private static final long PAUSE_MILLIS = 200;
 
     /// Members usually start together, so the first polls follow each other quickly.
@@ -91,55 +90,23 @@ public final class Formation {
     private final Waiting waiting;
     private final Discovery discovery;
     private final Links links;
-    private final Disk disk;
-    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final Consent consent;
     private final Map<Peer, Capabilities> reported = new ConcurrentHashMap<>();
-    private @Nullable Agreement agreement;
-
-    /// From a leader of an earlier release, which does not say [Agreement#joinedAt].
-    private volatile @Nullable Agreement invitation;
-
-    /// The last agreement that this member gave up because its proposer had vanished.
-    private volatile @Nullable Agreement abandoned;
-
-    /// Whether a cluster has answered, so that this member must never form another.
-    private volatile boolean hasSeenCluster;
 
     public Formation(
-            Peer self, Rules rules, Waiting waiting, Discovery discovery, Links links, Disk disk)
-            throws IOException {
+            Peer self,
+            Rules rules,
+            Waiting waiting,
+            Discovery discovery,
+            Links links,
+            Consent consent) {
         this.self = self;
         this.name = rules.name;
         this.rules = rules;
         this.waiting = waiting;
         this.discovery = discovery;
         this.links = links;
-        this.disk = disk;
-        this.agreement = disk.formation().orElse(null);
-    }
-
-    /// This member's introduction while it is not in a cluster.
-    public synchronized Introduction introduction() {
-        Agreement agreed = agreement;
-        return new Introduction(
-                self.id(),
-                name,
-                "",
-                agreed == null ? "" : agreed.cluster(),
-                agreed == null || agreed.isAdded() ? List.of(self) : agreed.members(),
-                Introduction.NOWHERE);
-    }
-
-    /// The initial members of a cluster, if this member was one of them.
-    public synchronized List<Peer> founders(String cluster) {
-        Agreement agreed = agreement;
-        return agreed != null && agreed.cluster().equals(cluster) ? agreed.members() : List.of();
-    }
-
-    /// Whether a configuration is from before this member was added.
-    public synchronized boolean precedesJoin(long index) {
-        Agreement agreed = agreement;
-        return agreed != null && index < agreed.joinedAt();
+        this.consent = consent;
     }
 
     /// The capabilities that another member last reported during formation.
@@ -153,12 +120,12 @@ public final class Formation {
     public Outcome await() {
         try {
             for (long polls = 0; ; polls++) {
-                if (!outcome.isDone()) {
+                if (!consent.outcome().isDone()) {
                     step();
                 }
                 try {
                     long pause = polls < QUICK_POLLS ? QUICK_PAUSE_MILLIS : PAUSE_MILLIS;
-                    return outcome.get(pause, TimeUnit.MILLISECONDS);
+                    return consent.outcome().get(pause, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     waiting.requireTime();
                 }
@@ -179,60 +146,41 @@ public final class Formation {
     }
 
     private void step() throws IOException {
-        Agreement invited = invitation; // first: the answers must be newer
-        Agreement before = agreed();
-        Survey others = ask(before == null ? abandoned : before);
-        Agreement agreed = agreed();
-        if (agreed == null && invitation != null) {
+        Agreement invited = consent.invitation(); // first: the answers must be newer
+        Agreement before = consent.agreed();
+        Survey others = ask(before == null ? consent.abandoned() : before);
+        Agreement agreed = consent.agreed();
+        if (agreed == null && consent.invitation() != null) {
             if (invited != null) {
                 askWhere(invited, others.answers().values());
             }
         } else if (agreed == null) {
-            if (!resume(others)) {
+            if (!consent.resume(others)) {
                 look(others);
             }
         } else if (others.has(it -> it.cluster().equals(agreed.cluster()))) {
             if (agreed.isAdded() || agreed.member(self.id()).isPresent()) {
-                finish(agreed); // another member already knows that all have agreed
+                consent.finish(agreed); // another member already knows that all have agreed
             } else {
-                forget(agreed.cluster()); // and joins it like any later member
+                consent.forget(agreed.cluster()); // and joins it like any later member
             }
         } else if (agreed.coordinator().equals(self.id())) {
             if (others.has(this::isOfAnother) || lacksFounder(agreed, others)) {
-                withdraw(agreed);
-                forget(agreed.cluster());
+                consent.withdraw(agreed);
+                consent.forget(agreed.cluster());
             } else {
                 drive(agreed, others);
             }
         } else if (others.has(it -> hasWithdrawn(it, agreed))) {
-            forget(agreed.cluster());
+            consent.forget(agreed.cluster());
         } else if (agreed.equals(before) && isAbandoned(agreed, others)) {
-            abandoned = agreed;
-            forget(agreed.cluster());
+            consent.abandon(agreed);
         } else {
             waiting.say(
                     "Waiting for member "
                             + agreed.coordinator()
                             + " to form the cluster that this member has agreed to.");
         }
-    }
-
-    /// Takes up an agreement again whose proposer had only seemed gone, and has formed the cluster.
-    private synchronized boolean resume(Survey others) throws IOException {
-        Agreement old = abandoned;
-        if (old == null
-                || agreement != null
-                || !others.has(it -> it.cluster().equals(old.cluster()))) {
-            return false;
-        }
-        disk.keepFormation(old.text());
-        agreement = old;
-        abandoned = null;
-        return true;
-    }
-
-    private synchronized @Nullable Agreement agreed() {
-        return agreement;
     }
 
     /// Whether a proposed member has vanished or moved.
@@ -281,7 +229,7 @@ public final class Formation {
                     if (!other.node().equals(self.id())) {
                         reported.put(other.self(endpoint), other.capabilities());
                     } else if (rules.isStatic) {
-                        fail(
+                        consent.fail(
                                 "another member named "
                                         + self.id()
                                         + " runs at "
@@ -308,19 +256,19 @@ public final class Formation {
                 others.answers().values().stream()
                         .filter(this::isOfAnother)
                         .min(Comparator.comparing(it -> !it.problem().isEmpty()));
-        if (outcome.isDone()) {
+        if (consent.outcome().isDone()) {
             return;
         }
         if (member.isPresent()) {
             found(member.get());
             return;
         }
-        if (rules.expected == NEVER || hasSeenCluster) {
+        if (rules.expected == NEVER || consent.hasSeenCluster()) {
             waiting.say(
                     "No member of cluster "
                             + name
                             + " answers. "
-                            + (hasSeenCluster
+                            + (consent.hasSeenCluster()
                                     ? "This member has seen it, so it waits and forms no other."
                                             + " If the cluster is gone for good, restart this member."
                                     : "This member may only join it (cluster.join-only), so it"
@@ -375,16 +323,16 @@ public final class Formation {
                         + name
                         + "'";
         if (rules.isStatic) {
-            fail(what + ": correct cluster.members or cluster.name");
+            consent.fail(what + ": correct cluster.members or cluster.name");
         } else {
             waiting.say(what + ": ignoring it.");
         }
     }
 
     private void found(Introduction other) throws IOException {
-        hasSeenCluster = rules.autopilot;
+        consent.sawCluster();
         if (other.knows(self.id())) {
-            fail(
+            consent.fail(
                     "cluster '"
                             + name
                             + "' ("
@@ -408,7 +356,8 @@ public final class Formation {
                                 + " reports: "
                                 + other.problem());
             } else if (other.membersAt() >= 0) {
-                accept(new Agreement(other.cluster(), other.node(), List.of(), other.membersAt()));
+                consent.accept(
+                        new Agreement(other.cluster(), other.node(), List.of(), other.membersAt()));
             }
         } else {
             waiting.say(
@@ -423,14 +372,9 @@ public final class Formation {
 
     private void propose(List<Peer> members, Survey others) throws IOException {
         Agreement proposed = new Agreement(UUID.randomUUID().toString(), self.id(), members);
-        synchronized (this) {
-            if (agreement != null || invitation != null) {
-                return;
-            }
-            disk.keepFormation(proposed.text());
-            agreement = proposed;
+        if (consent.propose(proposed)) {
+            drive(proposed, others);
         }
-        drive(proposed, others);
     }
 
     /// Asks all members to agree, and commits the cluster when they have.
@@ -466,117 +410,13 @@ public final class Formation {
             }
         }
         if (missing.isEmpty()) {
-            finish(proposed);
+            consent.finish(proposed);
         } else {
             waiting.say(
                     "Waiting for members to agree to cluster "
                             + name
                             + ": "
                             + String.join(", ", missing));
-        }
-    }
-
-    private synchronized void finish(Agreement agreed) {
-        Agreement now = agreement;
-        if (now != null && now.cluster().equals(agreed.cluster())) {
-            outcome.complete(new Outcome(agreed.cluster(), agreed.members()));
-        }
-    }
-
-    /// Handles a formation request from another member.
-    ///
-    /// @throws ConcordException.ConditionFailed if this member does not agree, with the reason
-    public synchronized byte[] answer(String from, JsonNode step) throws IOException {
-        switch (step.path("do").asText()) {
-            case "agree" -> agree(Agreement.read(step));
-            case "forget" -> forget(step.path("cluster").asText());
-            case "join" -> join(from, step);
-            default -> throw new ConcordException.InvalidRequest("unknown cluster formation step");
-        }
-        return new byte[0];
-    }
-
-    private void agree(Agreement proposed) throws IOException {
-        Agreement now = agreement;
-        if (outcome.isDone() && (now == null || !now.cluster().equals(proposed.cluster()))) {
-            throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
-        }
-        if (rules.expected == NEVER && now == null) {
-            throw new ConcordException.ConditionFailed(
-                    self.id() + " may only join an existing cluster (cluster.join-only)");
-        }
-        if (hasSeenCluster) {
-            throw new ConcordException.ConditionFailed(self.id() + " has seen another cluster");
-        }
-        if (!proposed.member(self.id()).map(self::equals).orElse(rules.autopilot)) {
-            throw new ConcordException.ConditionFailed(
-                    self.id()
-                            + " is reached at "
-                            + self.address()
-                            + ", not at the proposed address");
-        }
-        if (now != null && !now.coordinator().equals(proposed.coordinator())) {
-            boolean mayYield =
-                    now.coordinator().equals(self.id())
-                            && proposed.coordinator().compareTo(self.id()) < 0;
-            if (!mayYield) {
-                throw new ConcordException.ConditionFailed(
-                        self.id() + " has agreed to the cluster proposed by " + now.coordinator());
-            }
-            withdraw(now);
-        }
-        disk.keepFormation(proposed.text());
-        agreement = proposed;
-    }
-
-    /// Withdraws this member's uncommitted proposal from all members that may have agreed to it.
-    private void withdraw(Agreement mine) {
-        for (Peer peer : mine.members()) {
-            if (!peer.id().equals(self.id())) {
-                var unused =
-                        links.ask(
-                                peer.address(),
-                                PeerCall.FORM,
-                                Json.bytes(mine.json().put("do", "forget")),
-                                CALL_LIMIT);
-            }
-        }
-    }
-
-    private synchronized void forget(String cluster) throws IOException {
-        Agreement now = agreement;
-        if (now != null && now.cluster().equals(cluster) && !outcome.isDone()) {
-            disk.dropFormation();
-            agreement = null;
-        }
-    }
-
-    private void join(String from, JsonNode step) throws IOException {
-        String cluster = step.path("cluster").asText();
-        if (!step.path("name").asText().equals(name)) {
-            throw new ConcordException.ConditionFailed(
-                    self.id()
-                            + " is configured for cluster '"
-                            + name
-                            + "', not for '"
-                            + step.path("name").asText()
-                            + "'");
-        }
-        if (outcome.isDone() && !outcome.join().cluster().equals(cluster)) {
-            throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
-        }
-        Agreement now = agreement;
-        if (now != null && !now.isAddedTo(cluster)) {
-            throw new ConcordException.ConditionFailed(
-                    self.id() + " has agreed to form another cluster");
-        }
-        Agreement added =
-                new Agreement(
-                        cluster, from, List.of(), step.path("joinedAt").asLong(Agreement.UNKNOWN));
-        if (now == null && added.joinedAt() == Agreement.UNKNOWN) {
-            invitation = added;
-        } else {
-            accept(added);
         }
     }
 
@@ -590,38 +430,12 @@ public final class Formation {
                         .max()
                         .orElse(Introduction.NOWHERE);
         if (at >= 0) {
-            accept(new Agreement(invited.cluster(), invited.coordinator(), List.of(), at));
+            consent.accept(new Agreement(invited.cluster(), invited.coordinator(), List.of(), at));
         } else {
             waiting.say(
                     "Waiting for an answer from "
                             + invited.coordinator()
                             + ", which adds this member: check cluster.members.");
         }
-    }
-
-    private synchronized void accept(Agreement added) throws IOException {
-        Agreement now = agreement;
-        if (now == null) {
-            // Without this record the data directory would look like a standalone member's.
-            disk.keepFormation(added.text());
-            agreement = added;
-        } else if (!now.isAddedTo(added.cluster())) {
-            return;
-        }
-        LOG.log(
-                System.Logger.Level.INFO,
-                rules.autopilot ? "Found cluster {0} through {1}." : "Added to cluster {0} by {1}.",
-                name,
-                added.coordinator());
-        outcome.complete(new Outcome(added.cluster(), List.of()));
-    }
-
-    private void fail(String why) {
-        outcome.completeExceptionally(new ConcordException.OpenFailed(why));
-    }
-
-    /// Aborts [#await] because the member is closing.
-    public void close() {
-        fail("member " + self.id() + " was closed before it joined a cluster");
     }
 }

@@ -32,6 +32,8 @@ public final class Waiting {
         }
     }
 
+    /// Ends the wait if its limit has passed.
+    ///
     /// @throws ConcordException.OpenFailed if the time is up, with the last sentence
     public void requireTime() {
         if (!limit.isZero() && System.nanoTime() - begunNanos > limit.toNanos()) {

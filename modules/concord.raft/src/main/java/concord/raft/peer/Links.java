@@ -179,7 +179,7 @@ public final class Links implements AutoCloseable {
 
     /// Closes the connections to all other addresses. They open again when they are used.
     public void retain(Collection<Endpoint> kept) {
-        for (Endpoint to : links.keySet()) {
+        for (Endpoint to : List.copyOf(links.keySet())) {
             if (!kept.contains(to)) {
                 Optional.ofNullable(links.remove(to)).ifPresent(Link::close);
             }

@@ -50,7 +50,8 @@ class FailedLookupTest {
                 Links links = new Links("n1", () -> "", null, 1 << 20)) {
             var rules = new Formation.Rules("test", 1, false, autopilot);
             var waiting = new Waiting(Duration.ofMillis(1));
-            return new Formation(SELF, rules, waiting, discovery, links, data).await().members();
+            var consent = new Consent(SELF, rules, links, data);
+            return new Formation(SELF, rules, waiting, discovery, links, consent).await().members();
         }
     }
 }

@@ -56,14 +56,16 @@ class FormationTest {
         try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
                 Links links = new Links("n1", () -> "", null, 1 << 20)) {
             data.keepFormation(new Agreement(PROPOSED, "n1", List.of(n1, n2, n3)).text());
+            var rules = new Formation.Rules("test", 3, true, false);
+            Consent consent = new Consent(n1, rules, links, data);
             Formation formation =
                     new Formation(
                             n1,
-                            new Formation.Rules("test", 3, true, false),
+                            rules,
                             new Waiting(Duration.ZERO),
                             StaticDiscovery.of(MemberList.parse(n1 + "," + n2)),
                             links,
-                            data);
+                            consent);
             CompletableFuture<Formation.Outcome> coming =
                     CompletableFuture.supplyAsync(
                             formation::await, Executors.newVirtualThreadPerTaskExecutor());
@@ -71,7 +73,7 @@ class FormationTest {
             Durable.await(() -> !Files.exists(directory.resolve("formation")));
             Durable.await(() -> steps.stream().anyMatch(FormationTest::forgets));
             // As a leader of 0.1.0 invites: the index comes from its introduction.
-            formation.answer(
+            consent.answer(
                     "n2",
                     Json.object().put("do", "join").put("cluster", FORMED).put("name", "test"));
 

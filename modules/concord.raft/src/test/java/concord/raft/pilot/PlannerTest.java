@@ -158,7 +158,8 @@ class PlannerTest {
                 case 2 -> leader = any.votes() && any.isReady() ? any.id() : leader;
                 case 3 -> seats.put(any.id(), with(any, Health.READY));
                 default -> {
-                    Health health = Health.values()[random.nextInt(Health.values().length)];
+                    List<Health> all = List.of(Health.values());
+                    Health health = all.get(random.nextInt(all.size()));
                     seats.put(any.id(), new Seat(any.id(), any.votes(), health, false));
                     if (any.id().equals(leader) || !hasMajority()) {
                         seats.put(any.id(), any);
