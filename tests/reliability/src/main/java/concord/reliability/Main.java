@@ -2,20 +2,19 @@ package concord.reliability;
 
 import concord.reliability.check.FinalState;
 import concord.reliability.client.Probe;
+import concord.reliability.client.Targets;
 import concord.reliability.client.Waiting;
 import concord.reliability.fault.Fault;
 import concord.reliability.fault.FirstMember;
 import concord.reliability.fault.Scene;
 import concord.reliability.world.Machine;
 import concord.reliability.world.World;
-import concord.testkit.Answer.Found;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
 /// Runs a cluster under faults and reports.
@@ -53,7 +52,9 @@ public final class Main {
             if (plan.rebuildsFirstMember()) {
                 rebuildFirstMember(world, plan, report);
             }
-            if (plan.sabotage() != Sabotage.EARLY_VOTE && open(world, plan, report)) {
+            if (plan.autopilot().isPresent()) {
+                new Life(world, plan, plan.autopilot().get(), report).run();
+            } else if (plan.sabotage() != Sabotage.EARLY_VOTE && open(world, plan, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
                     VisibleIsDurable.check(world, report, new SplittableRandom(plan.seed()));
                 }
@@ -74,17 +75,19 @@ public final class Main {
                     case BLIND_REENTRY -> "blind-reentry";
                     case NONE, NO_FSYNC, EARLY_VOTE -> "none";
                 };
+        List<String> settings =
+                plan.autopilot().isPresent()
+                        ? Life.SETTINGS
+                        : List.of("--limits-operation-timeout=2s", "--snapshot-log-bytes=1MiB");
         return new World.Config(
                 plan.members(),
+                plan.autopilot().isPresent(),
                 plan.image(),
                 plan.hasEtcd(),
                 here.resolve("target/agent/concord-reliability-agent.jar"),
                 here.resolve("src/main/c/faults.c"),
                 plan.directory(),
-                List.of(
-                        "--limits-operation-timeout=2s",
-                        "--snapshot-log-bytes=1MiB",
-                        "--agent-broken=" + broken));
+                Stream.concat(settings.stream(), Stream.of("--agent-broken=" + broken)).toList());
     }
 
     private static void rebuildFirstMember(World world, Plan plan, Report report) {
@@ -121,6 +124,7 @@ public final class Main {
     private static void periods(World world, Plan plan, Report report) {
         SplittableRandom random = new SplittableRandom(plan.seed());
         Probe probe = new Probe(world.machines());
+        Targets targets = new Targets(world.machines(), false);
         Schedule schedule = new Schedule(plan);
         List<FinalState> states = new ArrayList<>();
         Duration all = Duration.ofSeconds(plan.seconds());
@@ -132,31 +136,18 @@ public final class Main {
                             ? schedule.next(period, random.split())
                             : Schedule.revealing(plan.sabotage());
             report.event("period " + number + ": " + faults);
-            new Period(world, plan, report, probe, number, random.split())
-                    .run(faults)
+            new Period(targets, plan, report, probe, number, random.split())
+                    .run(
+                            () ->
+                                    new Faults(world, plan, report, probe)
+                                            .run(faults, random.split()),
+                            faults.stream().anyMatch(it -> it.kind().overrunsHistory()))
                     .ifPresent(states::add);
             world.failedAssertions().forEach(report::anomaly);
             if (plan.sabotage() != Sabotage.NONE && !report.isClean()) {
                 return;
             }
         }
-        readAgain(states, world, probe, report);
-    }
-
-    /// Reads all keys of all periods once more, through one member.
-    private static void readAgain(
-            List<FinalState> states, World world, Probe probe, Report report) {
-        for (FinalState state : states) {
-            Optional<Map<String, Found>> now = Optional.empty();
-            for (Machine machine : world.machines()) {
-                now = now.or(() -> probe.list(machine, state.prefix()));
-            }
-            if (now.isEmpty()) {
-                report.anomaly("no member answers at the end");
-                return;
-            }
-            state.check(now.get()).forEach(report::anomaly);
-        }
-        report.event("reread the keys of " + states.size() + " periods");
+        Period.readAgain(states, targets, probe, report);
     }
 }

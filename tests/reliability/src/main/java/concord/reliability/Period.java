@@ -6,19 +6,15 @@ import concord.reliability.check.FinalState;
 import concord.reliability.check.PeriodCheck;
 import concord.reliability.check.Recording;
 import concord.reliability.client.Probe;
+import concord.reliability.client.Targets;
 import concord.reliability.client.Waiting;
 import concord.reliability.client.Workload;
-import concord.reliability.fault.Fault;
-import concord.reliability.fault.Injector;
 import concord.reliability.world.Machine;
-import concord.reliability.world.World;
 import concord.testkit.Answer.Found;
 import concord.testkit.Answer.Wrote;
 import concord.testkit.Ask;
 import concord.testkit.History.Call;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +29,7 @@ final class Period {
     private static final Duration OPENING = Duration.ofMinutes(2);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final World world;
+    private final Targets targets;
     private final Plan plan;
     private final Report report;
     private final Probe probe;
@@ -41,15 +37,16 @@ final class Period {
     private final SplittableGenerator random;
     private final Recording recording = new Recording();
     private int markers;
+    private Duration longestGap = Duration.ZERO;
 
     Period(
-            World world,
+            Targets targets,
             Plan plan,
             Report report,
             Probe probe,
             int number,
             SplittableGenerator random) {
-        this.world = world;
+        this.targets = targets;
         this.plan = plan;
         this.report = report;
         this.probe = probe;
@@ -59,8 +56,10 @@ final class Period {
 
     /// Runs the period.
     ///
+    /// @param events what happens while the clients run; returns once all members serve again
+    /// @param mayCompact whether that outruns the history
     /// @return its final state, if that could be read
-    Optional<FinalState> run(List<Fault> faults) {
+    Optional<FinalState> run(Runnable events, boolean mayCompact) {
         Optional<Long> from = marker("begin");
         if (from.isEmpty()) {
             report.anomaly("no member accepted a write before the period");
@@ -71,7 +70,7 @@ final class Period {
                         prefix,
                         from.get(),
                         plan.hasEtcd(),
-                        world.machines(),
+                        targets,
                         recording,
                         report.tally(),
                         random.split());
@@ -79,42 +78,21 @@ final class Period {
         if (!Waiting.until(workload::haveAllWritten, OPENING)) {
             report.anomaly("a client could not write before the faults began");
         }
-        inject(faults);
-        awaitService();
+        long begun = recording.now();
+        events.run();
         long serving = recording.now();
         Waiting.pass(CALM);
         if (!Waiting.until(() -> workload.wereAllGrantedAfter(serving), PATIENCE)) {
             report.anomaly("a lock or an election has no new holder after the faults");
         }
+        longestGap = recording.longestGap(begun, recording.now());
         workload.stopWriting();
-        return check(workload, faults.stream().anyMatch(it -> it.kind().overrunsHistory()));
+        return check(workload, mayCompact);
     }
 
-    private void inject(List<Fault> faults) {
-        Injector injector = new Injector(plan.scene(world, probe, report, random.split()));
-        Deque<Runnable> ends = new ArrayDeque<>();
-        for (int i = 0; i < faults.size(); i++) {
-            Fault fault = faults.get(i);
-            Optional<Runnable> end = injector.begin(fault);
-            if (end.isPresent()) {
-                report.fault(fault.kind());
-                ends.push(end.get());
-            } else {
-                report.event("did not take hold: " + fault);
-            }
-            if (!fault.kind().isScenario()) {
-                Waiting.pass(fault.length());
-            }
-            boolean nextJoins = i + 1 < faults.size() && faults.get(i + 1).joins();
-            if (!nextJoins) {
-                while (!ends.isEmpty()) {
-                    ends.pop().run();
-                }
-                report.event("healed");
-                Waiting.pass(fault.rest());
-                restartMembers();
-            }
-        }
+    /// The longest time without an acknowledged write, once the period has run.
+    Duration longestGap() {
+        return longestGap;
     }
 
     /// Writes a key that marks the beginning or the end of the period, through every member.
@@ -124,7 +102,7 @@ final class Period {
         return Waiting.forValue(
                 () -> {
                     Optional<Long> last = Optional.empty();
-                    for (Machine machine : world.machines()) {
+                    for (Machine machine : targets.all()) {
                         Optional<Long> revision = put(machine, prefix + name, name + ++markers);
                         last = revision.isPresent() ? revision : last;
                     }
@@ -142,42 +120,6 @@ final class Period {
                 revision.map(it -> Call.answered(HARNESS, start, end, ask, new Wrote(it)))
                         .orElse(Call.unknown(HARNESS, start, ask)));
         return revision;
-    }
-
-    /// Restarts dead members. A member may exit only if it was killed or its disk failed.
-    private void restartMembers() {
-        for (Machine machine : world.machines()) {
-            if (machine.endedByItself()) {
-                report.anomaly(machine.name() + " exited unexpectedly\n" + machine.lastLines());
-            }
-            machine.start();
-        }
-    }
-
-    /// Waits for restarted JVMs to open, then requires all members to serve within seconds.
-    private void awaitService() {
-        long healed = System.nanoTime();
-        restartMembers();
-        for (Machine machine : world.machines()) {
-            if (!probe.opens(machine, OPENING)) {
-                report.anomaly(machine.name() + " does not open\n" + machine.lastLines());
-            }
-        }
-        long open = System.nanoTime();
-        Duration limit = Duration.ofSeconds(plan.serveWithinSeconds());
-        for (Machine machine : world.machines()) {
-            Duration left = limit.minusNanos(System.nanoTime() - open);
-            if (!Waiting.until(() -> probe.serves(machine), left)) {
-                report.anomaly(
-                        "%s does not serve %s after all were open%n%s"
-                                .formatted(machine.name(), limit, machine.lastLines()));
-            }
-        }
-        Duration took = Duration.ofNanos(System.nanoTime() - open);
-        report.recovered(took);
-        report.event(
-                "all were open after %d ms, and served %d ms later"
-                        .formatted((open - healed) / 1_000_000, took.toMillis()));
     }
 
     private Optional<FinalState> check(Workload workload, boolean mayCompact) {
@@ -208,7 +150,7 @@ final class Period {
     /// Waits for expired keys to be removed, which must happen once there is a leader.
     private void awaitExpiry() {
         String keys = prefix + Workload.TTL_KEYS;
-        Machine any = world.machines().getFirst();
+        Machine any = targets.all().getFirst();
         if (!Waiting.until(
                 () -> probe.list(any, keys).filter(Map::isEmpty).isPresent(), PATIENCE)) {
             report.anomaly("keys with a TTL of seconds have not expired: " + probe.list(any, keys));
@@ -219,7 +161,7 @@ final class Period {
     private Optional<Map<String, Found>> readBack() {
         @Nullable Map<String, Found> first = null;
         String shown = "";
-        for (Machine machine : world.machines()) {
+        for (Machine machine : targets.all()) {
             Optional<Map<String, Found>> entries = probe.list(machine, prefix);
             if (entries.isEmpty()) {
                 report.anomaly(machine.name() + " does not answer after the period");
@@ -237,11 +179,11 @@ final class Period {
     }
 
     private void compareStates() {
-        int members = world.machines().size();
+        int members = targets.all().size();
         if (members == 1) {
             return; // there is no other state
         }
-        Machine any = world.machines().getFirst();
+        Machine any = targets.all().getFirst();
         Optional<Map<String, String>> hashes =
                 Waiting.forValue(
                         () -> probe.hashes(any).filter(it -> it.size() == members), PATIENCE);
@@ -253,5 +195,21 @@ final class Period {
         if (hashes.get().values().stream().distinct().count() != 1) {
             report.anomaly("states differ: " + hashes.get());
         }
+    }
+
+    /// Reads all keys of all periods once more, through one member.
+    static void readAgain(List<FinalState> states, Targets targets, Probe probe, Report report) {
+        for (FinalState state : states) {
+            Optional<Map<String, Found>> now = Optional.empty();
+            for (Machine machine : targets.all()) {
+                now = now.or(() -> probe.list(machine, state.prefix()));
+            }
+            if (now.isEmpty()) {
+                report.anomaly("no member answers at the end");
+                return;
+            }
+            state.check(now.get()).forEach(report::anomaly);
+        }
+        report.event("reread the keys of " + states.size() + " periods");
     }
 }

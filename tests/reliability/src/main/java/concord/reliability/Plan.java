@@ -1,5 +1,7 @@
 package concord.reliability;
 
+import concord.reliability.autopilot.Round;
+import concord.reliability.autopilot.Trouble;
 import concord.reliability.client.Probe;
 import concord.reliability.fault.FaultKind;
 import concord.reliability.fault.Journal;
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /// The options of a run.
 ///
@@ -30,6 +33,7 @@ import picocli.CommandLine.Option;
 /// @param directory the parent of the members' data directories
 /// @param sabotage the bug to inject
 /// @param serveWithinSeconds the time for every member to serve once all are open
+/// @param autopilot present if instances come and go
 record Plan(
         long seed,
         long seconds,
@@ -39,7 +43,15 @@ record Plan(
         Optional<Path> otherImage,
         Path directory,
         Sabotage sabotage,
-        int serveWithinSeconds) {
+        int serveWithinSeconds,
+        Optional<Autopilot> autopilot) {
+
+    /// The options of a run in which instances come and go.
+    ///
+    /// @param largest the size to which the cluster grows
+    /// @param rounds the kinds of round that take place
+    /// @param calmPercent the share of rounds without faults
+    record Autopilot(int largest, Set<Round> rounds, int calmPercent) {}
 
     @Command(
             name = "tests/reliability/run",
@@ -79,6 +91,27 @@ record Plan(
                 names = "--serve-within",
                 description = "seconds from open to serving (default: 20)")
         int limit = 20;
+
+        @Option(
+                names = "--autopilot",
+                description = "instances come and go, amid kill, pause and partition")
+        boolean autopilot;
+
+        @Option(
+                names = "--largest",
+                description = "with --autopilot: 4 to 50 instances (default: 20)")
+        int largest = 20;
+
+        @Option(
+                names = "--rounds",
+                split = ",",
+                description = "with --autopilot: some of ${COMPLETION-CANDIDATES}")
+        List<Round> round = List.of(Round.values());
+
+        @Option(
+                names = "--calm",
+                description = "with --autopilot: percentage of rounds without faults (default: 40)")
+        int percent = 40;
     }
 
     private static final String WORLD = "tests/reliability/target/world";
@@ -93,13 +126,31 @@ record Plan(
 
     /// Parses the command line.
     ///
-    /// @throws CommandLine.ParameterException if it is invalid
+    /// @throws ParameterException if it is invalid
     static Plan parse(Path root, String... arguments) {
         Options options = new Options();
-        new CommandLine(options).setOverwrittenOptionsAllowed(true).parseArgs(arguments);
+        CommandLine line = new CommandLine(options).setOverwrittenOptionsAllowed(true);
+        line.parseArgs(arguments);
         Set<FaultKind> faults = EnumSet.copyOf(options.fault);
         if (options.otherImage.isEmpty()) {
             faults.remove(FaultKind.BUILD);
+        }
+        Optional<Autopilot> autopilot = Optional.empty();
+        if (options.autopilot) {
+            if (options.largest < 4 || options.largest > 50) {
+                throw new ParameterException(
+                        line, "--largest must be 4 to 50, not " + options.largest);
+            }
+            if (options.bug != Sabotage.NONE && options.bug != Sabotage.NO_BARRIER) {
+                throw new ParameterException(line, "--autopilot can plant only no-barrier");
+            }
+            faults.retainAll(Trouble.KINDS);
+            autopilot =
+                    Optional.of(
+                            new Autopilot(
+                                    options.largest,
+                                    EnumSet.copyOf(options.round),
+                                    options.percent));
         }
         return new Plan(
                 options.seed,
@@ -110,7 +161,8 @@ record Plan(
                 options.otherImage.map(Path::toAbsolutePath),
                 options.directory.orElse(root.resolve(WORLD)).toAbsolutePath(),
                 options.bug,
-                options.limit);
+                options.limit,
+                autopilot);
     }
 
     /// Returns the context for faults.

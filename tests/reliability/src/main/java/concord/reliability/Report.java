@@ -18,6 +18,8 @@ final class Report implements Journal {
     private final Map<String, Integer> memberChanges = new TreeMap<>();
     private final List<String> anomalies = new ArrayList<>();
     private final List<Long> recoveries = new ArrayList<>();
+    private final Map<String, Integer> others = new TreeMap<>();
+    private final Map<String, Long> longestMillis = new TreeMap<>();
     private int periods;
     private long checkedCalls;
     private int stateComparisons;
@@ -48,6 +50,16 @@ final class Report implements Journal {
         event("ANOMALY " + text);
     }
 
+    @Override
+    public synchronized void note(String what) {
+        others.merge(what, 1, Integer::sum);
+    }
+
+    /// Keeps the longest of the times with this name.
+    void longest(String name, Duration time) {
+        longestMillis.merge(name, time.toMillis(), Math::max);
+    }
+
     void recovered(Duration time) {
         recoveries.add(time.toMillis());
     }
@@ -62,7 +74,7 @@ final class Report implements Journal {
     }
 
     /// Whether no anomaly was found.
-    boolean isClean() {
+    synchronized boolean isClean() {
         return anomalies.isEmpty();
     }
 
@@ -74,10 +86,12 @@ final class Report implements Journal {
     void printSummary(Plan plan) {
         StringBuilder text = new StringBuilder();
         text.append(
-                "%nseed %d, %d members, %d periods, %d s%n"
+                "%nseed %d, %s, %d periods, %d s%n"
                         .formatted(
                                 plan.seed(),
-                                plan.members(),
+                                plan.autopilot().isPresent()
+                                        ? "autopilot"
+                                        : plan.members() + " members",
                                 periods,
                                 (System.nanoTime() - start) / 1_000_000_000));
         text.append("calls\n");
@@ -88,6 +102,9 @@ final class Report implements Journal {
         text.append("member changes\n");
         memberChanges.forEach(
                 (name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
+        others.forEach((name, count) -> text.append("%-42s %,9d%n".formatted(name, count)));
+        longestMillis.forEach(
+                (name, millis) -> text.append("longest %-34s %,9d ms%n".formatted(name, millis)));
         text.append(
                 "lock grants %,d, leader terms %,d%n"
                         .formatted(

@@ -78,6 +78,15 @@ class ReliabilityIT {
 
     @Test
     @Tag("long")
+    void theAutopilotSurvivesASurgeWithAKill() throws Exception {
+        End end = run("--autopilot --rounds surge --only kill --calm 0 --seconds 1".split(" "));
+        assertEquals(0, end.code(), end.output());
+        assertTrue(end.output().contains("rounds: surge, with faults"), end.output());
+        assertTrue(end.output().contains("reread the keys of 1 periods"), end.output());
+    }
+
+    @Test
+    @Tag("long")
     void anEntryVisibleAfterACrashSurvivesAPowerLoss() throws Exception {
         End end = run("--members", "1", "--seconds", "0");
         assertEquals(0, end.code(), end.output());
@@ -93,7 +102,7 @@ class ReliabilityIT {
     @Test
     @Tag("long")
     void expiryByTheWallClockIsFound() throws Exception {
-        finds("ms and was gone after", "wall-clock-expiry");
+        finds("ms and was gone after", "wall-clock-expiry", "1");
     }
 
     @Test
@@ -116,10 +125,14 @@ class ReliabilityIT {
     }
 
     private End finds(String what, String sabotage) throws Exception {
+        return finds(what, sabotage, "3");
+    }
+
+    private End finds(String what, String sabotage, String members) throws Exception {
         End end =
                 run(
                         "--members",
-                        "3",
+                        members,
                         "--seconds",
                         "150",
                         "--serve-within",

@@ -1,8 +1,10 @@
 package concord.reliability.check;
 
 import concord.reliability.check.Tenures.Tenure;
+import concord.testkit.Answer;
 import concord.testkit.History;
 import concord.testkit.WatchLog;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.LongStream;
 
 /// Everything that the clients of a period observed. All times are from [#now]. Thread-safe.
 public final class Recording {
@@ -85,6 +88,24 @@ public final class Recording {
     /// Returns the number of revisions that any watch received.
     public int revisions() {
         return firstReceived.size();
+    }
+
+    /// Returns the longest time between two instants in which no write was acknowledged.
+    public Duration longestGap(long from, long to) {
+        LongStream acknowledged =
+                calls().stream()
+                        .filter(it ->
+                                it.answer() instanceof Answer.Wrote
+                                        || (it.answer() instanceof Answer.Decided txn
+                                                && txn.wrote()))
+                        .mapToLong(History.Call::end)
+                        .filter(end -> from < end && end < to);
+        long[] times = LongStream.concat(LongStream.of(from, to), acknowledged).sorted().toArray();
+        long longest = 0;
+        for (int i = 1; i < times.length; i++) {
+            longest = Math.max(longest, times[i] - times[i - 1]);
+        }
+        return Duration.ofNanos(longest);
     }
 
     /// Returns the batches of all watches.

@@ -7,15 +7,25 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// A client that makes the calls of a [Mix], one at a time.
-///
-/// After a failure, a sticky client stays with its member; the others fail over.
 final class Caller extends Client {
+
+    /// When a client switches to another member.
+    enum Habit {
+        /// Never.
+        STAYS,
+        /// Sometimes after a failure.
+        FAILS_OVER,
+        /// After each failure and every few seconds. It also calls less often.
+        ROAMS
+    }
 
     private static final long PAUSE_AFTER_FAILURE_NANOS = 200_000_000;
     private static final long LONGEST_PAUSE_NANOS = 30_000_000;
+    private static final long LONGEST_ROAMING_PAUSE_NANOS = 150_000_000;
+    private static final int CALLS_PER_VISIT = 40;
 
     private final ReconnectingLink link;
-    private final boolean isSticky;
+    private final Habit habit;
     private final Mix mix;
     private final Recording recording;
     private final RandomGenerator random;
@@ -23,14 +33,14 @@ final class Caller extends Client {
 
     Caller(
             ReconnectingLink link,
-            boolean isSticky,
+            Habit habit,
             Mix mix,
             Recording recording,
             Tally tally,
             RandomGenerator random) {
         super(tally);
         this.link = link;
-        this.isSticky = isSticky;
+        this.habit = habit;
         this.mix = mix;
         this.recording = recording;
         this.random = random;
@@ -46,17 +56,25 @@ final class Caller extends Client {
         Optional<History.Call> made = link.call(call, recording::now, tally);
         made.ifPresent(recording::add);
         Answer answer = made.map(History.Call::answer).orElse(null);
-        if (answer == null) {
-            if (!isSticky && random.nextBoolean()) {
-                link.move(random);
-            }
-            return PAUSE_AFTER_FAILURE_NANOS;
+        if (answer != null) {
+            mix.remember(call.ask(), answer);
         }
-        mix.remember(call.ask(), answer);
         if (answer instanceof Answer.Wrote || (answer instanceof Answer.Decided it && it.wrote())) {
             hasWritten = true;
         }
-        return random.nextLong(LONGEST_PAUSE_NANOS);
+        boolean moves =
+                switch (habit) {
+                    case STAYS -> false;
+                    case FAILS_OVER -> answer == null && random.nextBoolean();
+                    case ROAMS -> answer == null || random.nextInt(CALLS_PER_VISIT) == 0;
+                };
+        if (moves) {
+            link.move(random);
+        }
+        if (habit == Habit.ROAMS) {
+            return random.nextLong(LONGEST_ROAMING_PAUSE_NANOS);
+        }
+        return answer == null ? PAUSE_AFTER_FAILURE_NANOS : random.nextLong(LONGEST_PAUSE_NANOS);
     }
 
     @Override

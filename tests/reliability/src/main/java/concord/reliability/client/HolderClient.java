@@ -8,9 +8,10 @@ import concord.reliability.world.Machine;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// A client that repeatedly takes a lock or the leadership, on one member.
+/// A client that repeatedly takes a lock or the leadership.
 ///
 /// It holds on until a few writes have succeeded, and asks the recipe before each whether it still
 /// holds. A holder that is paused or cut off therefore goes on until the recipe stops it.
@@ -49,39 +50,41 @@ final class HolderClient extends Client {
 
     private final Recipe recipe;
     private final String name;
-    private final Machine machine;
+    private final Supplier<Machine> place;
     private final Recording recording;
     private final RandomGenerator random;
 
+    /// @param place chooses the member for each turn
     HolderClient(
             Recipe recipe,
             String prefix,
-            Machine machine,
+            Supplier<Machine> place,
             Recording recording,
             Tally tally,
             RandomGenerator random) {
         super(tally);
         this.recipe = recipe;
         this.name = prefix + recipe;
-        this.machine = machine;
+        this.place = place;
         this.recording = recording;
         this.random = random;
     }
 
     @Override
     long step() {
+        Machine machine = place.get();
         try (Connection connection = Connection.to(machine, PATIENCE_MILLIS)) {
             // Release 0.1.0, the other build, is known to let a lost lock be locked again.
             if (recipe != Recipe.REENTRANT || !machine.runsOtherBuild()) {
-                takeTurn(connection);
+                takeTurn(machine, connection);
             }
         } catch (IOException e) {
-            // the member is down
+            tally.failed(machine, recipe.label, e);
         }
         return STEP_NANOS;
     }
 
-    private void takeTurn(Connection connection) throws IOException {
+    private void takeTurn(Machine machine, Connection connection) throws IOException {
         long lastQuestion = recording.now();
         JsonNode grant =
                 connection.call(
@@ -96,13 +99,14 @@ final class HolderClient extends Client {
             // Release 0.1.0 reports a lease that expires before its key is written.
             if (!Connection.isOk(grant) && !code.equals("NOT_FOUND")) {
                 tally.refused(recipe.label, code, grant.path("message").asText());
+                tally.failed(machine, recipe.label, grant);
             }
             return;
         }
         tally.count(recipe.label, "granted");
         try {
             for (int left = 1 + random.nextInt(MOST_WRITES); left > 0 && !isStopped(); ) {
-                left -= Connection.isOk(connection.call(write())) ? 1 : 0;
+                left -= Connection.isOk(connection.call(write(machine))) ? 1 : 0;
                 LockSupport.parkNanos(STEP_NANOS);
                 long question = recording.now();
                 if (!connection.call(Connection.request("check")).has("token")) {
@@ -118,7 +122,7 @@ final class HolderClient extends Client {
         }
     }
 
-    private ObjectNode write() {
+    private ObjectNode write(Machine machine) {
         return Connection.request("put")
                 .put("key", "held/" + recipe)
                 .put("value", machine.name())

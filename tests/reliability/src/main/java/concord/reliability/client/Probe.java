@@ -46,6 +46,11 @@ public final class Probe {
         return ask(machine, Connection.request("status"), PATIENCE_MILLIS).isPresent();
     }
 
+    /// Returns a member's status, or an empty node if it does not answer.
+    public JsonNode status(Machine machine) {
+        return answer(machine, Connection.request("status"), PATIENCE_MILLIS);
+    }
+
     /// Waits until a member that was started is open, or has ended.
     ///
     /// @return whether it is open

@@ -6,7 +6,6 @@ import concord.testkit.Answer;
 import concord.testkit.History;
 import concord.testkit.History.Outcome;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -19,15 +18,15 @@ final class ReconnectingLink {
 
     private final int client;
     private final Protocol protocol;
-    private final List<Machine> machines;
+    private final Targets targets;
     private Machine machine;
     private @Nullable Link link;
 
     /// @param client the number of its client in the history
-    ReconnectingLink(int client, Protocol protocol, List<Machine> machines, Machine first) {
+    ReconnectingLink(int client, Protocol protocol, Targets targets, Machine first) {
         this.client = client;
         this.protocol = protocol;
-        this.machines = machines;
+        this.targets = targets;
         this.machine = first;
     }
 
@@ -45,6 +44,7 @@ final class ReconnectingLink {
                 link = protocol.connect(machine, PATIENCE_MILLIS);
             }
         } catch (IOException e) {
+            tally.failed(machine, protocol.label("connect"), e);
             return Optional.empty();
         }
         String label = protocol.label(call.kind());
@@ -60,10 +60,12 @@ final class ReconnectingLink {
             } else {
                 String code = response.path("code").asText();
                 tally.refused(label, code, response.path("message").asText());
+                tally.failed(machine, label, response);
                 outcome = code.equals("OVERLOADED") ? Outcome.FAILED : Outcome.UNKNOWN;
             }
         } catch (IOException e) {
             tally.count(label, "no answer");
+            tally.failed(machine, label, e);
             close();
         }
         return Optional.of(
@@ -73,7 +75,7 @@ final class ReconnectingLink {
     /// Switches to a random member.
     void move(RandomGenerator random) {
         close();
-        machine = machines.get(random.nextInt(machines.size()));
+        machine = targets.any(random);
     }
 
     void close() {

@@ -1,5 +1,7 @@
 package concord.reliability.client;
 
+import concord.reliability.world.Machine;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,7 @@ public final class Tally {
 
     private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
     private final Queue<String> unexpected = new ConcurrentLinkedQueue<>();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
     void count(String kind, String outcome) {
         counts.computeIfAbsent(kind + " " + outcome, _ -> new LongAdder()).increment();
@@ -34,6 +37,13 @@ public final class Tally {
         unexpected.add(text);
     }
 
+    /// Records a call that failed, unless its member was told to end. Only a fault excuses it.
+    void failed(Machine at, String kind, Object why) {
+        if (!at.isExpectedToEnd()) {
+            failures.add("%s at %s, %s: %s".formatted(kind, at.name(), Instant.now(), why));
+        }
+    }
+
     /// Returns the counts by kind and outcome.
     public Map<String, Long> counts() {
         Map<String, Long> all = new TreeMap<>();
@@ -43,8 +53,17 @@ public final class Tally {
 
     /// Returns and clears the unexpected errors.
     public List<String> takeUnexpected() {
+        return take(unexpected);
+    }
+
+    /// Returns and clears the calls that failed at running members.
+    public List<String> takeFailures() {
+        return take(failures);
+    }
+
+    private static List<String> take(Queue<String> queue) {
         List<String> all = new ArrayList<>();
-        for (String one = unexpected.poll(); one != null; one = unexpected.poll()) {
+        for (String one = queue.poll(); one != null; one = queue.poll()) {
             all.add(one);
         }
         return all;

@@ -22,7 +22,7 @@ final class WatchClient extends Client {
 
     private final Protocol protocol;
     private final String prefix;
-    private final List<Machine> machines;
+    private final Targets targets;
     private final Recording recording;
     private final RandomGenerator random;
     private final WatchLog log;
@@ -34,14 +34,14 @@ final class WatchClient extends Client {
             Protocol protocol,
             String prefix,
             long from,
-            List<Machine> machines,
+            Targets targets,
             Recording recording,
             Tally tally,
             RandomGenerator random) {
         super(tally);
         this.protocol = protocol;
         this.prefix = prefix;
-        this.machines = machines;
+        this.targets = targets;
         this.recording = recording;
         this.random = random;
         this.log = new WatchLog(name, key -> key.startsWith(prefix));
@@ -55,23 +55,27 @@ final class WatchClient extends Client {
 
     @Override
     long step() {
-        Machine machine = machines.get(random.nextInt(machines.size()));
+        Machine machine = targets.any(random);
         try (Link link = protocol.connect(machine, PATIENCE_MILLIS)) {
             log.begin(log.next());
             follow(machine, link.watch(prefix, log.next()));
         } catch (IOException e) {
             tally.count(protocol.label("watch"), "broken off");
+            if (protocol == Protocol.AGENT) { // an idle etcd watch has no heartbeat
+                tally.failed(machine, "watch", e);
+            }
         }
         return PAUSE_NANOS;
     }
 
     private void follow(Machine machine, Link.Events events) throws IOException {
-        int left = 1 + random.nextInt(MOST_LINES_PER_MEMBER);
+        int left = 1 + random.nextInt(MOST_LINES_PER_MEMBER / (targets.comeAndGo() ? 10 : 1));
         while (!isStopped() && left-- > 0) {
             JsonNode line = events.next();
             if (!Connection.isOk(line)) {
                 String code = line.path("code").asText();
                 tally.count(protocol.label("watch"), code.toLowerCase(Locale.ROOT));
+                tally.failed(machine, protocol.label("watch"), line);
                 switch (code) {
                     case "CLUSTER_UNAVAILABLE", "TIMEOUT" -> {}
                     case "COMPACTED" -> {

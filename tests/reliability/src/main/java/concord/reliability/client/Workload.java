@@ -2,14 +2,16 @@ package concord.reliability.client;
 
 import concord.reliability.check.Recording;
 import concord.reliability.check.Tenures.Tenure;
+import concord.reliability.client.Caller.Habit;
 import concord.reliability.client.HolderClient.Recipe;
 import concord.reliability.world.Machine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGenerator.SplittableGenerator;
 
-/// All clients of a period.
+/// All clients of a period. Members that come and go share as many as two fixed members have.
 public final class Workload {
 
     /// Follows the period's prefix in all keys with a TTL.
@@ -37,11 +39,15 @@ public final class Workload {
             String prefix,
             long from,
             boolean etcd,
-            List<Machine> machines,
+            Targets targets,
             Recording recording,
             Tally tally,
             SplittableGenerator random) {
         this.recording = recording;
+        List<Machine> machines =
+                targets.comeAndGo()
+                        ? List.of(targets.any(random), targets.any(random))
+                        : targets.all();
         long begin = System.nanoTime();
         int additional = etcd ? ETCD_CLIENTS : 0;
         for (int i = 0; i < WATCHES + additional; i++) {
@@ -52,7 +58,7 @@ public final class Workload {
                             protocol,
                             prefix,
                             from,
-                            machines,
+                            targets,
                             recording,
                             tally,
                             random.split()));
@@ -62,24 +68,28 @@ public final class Workload {
                 Protocol protocol = i < CALLERS_PER_MEMBER ? Protocol.AGENT : Protocol.ETCD;
                 int number = writers.size();
                 String name = (protocol == Protocol.ETCD ? EtcdMessages.RAW : "c") + number;
-                var link = new ReconnectingLink(number, protocol, machines, machine);
+                var link = new ReconnectingLink(number, protocol, targets, machine);
                 boolean isSticky = i == 0 || i == CALLERS_PER_MEMBER;
+                Habit habit =
+                        targets.comeAndGo()
+                                ? Habit.ROAMS
+                                : isSticky ? Habit.STAYS : Habit.FAILS_OVER;
                 RandomGenerator own = random.split();
                 Mix mix = new Mix(prefix, name, own, begin);
-                callers.add(new Caller(link, isSticky, mix, recording, tally, own));
+                callers.add(new Caller(link, habit, mix, recording, tally, own));
                 writers.add(callers.getLast());
             }
             int number = writers.size();
-            var link = new ReconnectingLink(number, Protocol.AGENT, machines, machine);
+            var link = new ReconnectingLink(number, Protocol.AGENT, targets, machine);
             writers.add(
                     new ExpiryClient("t" + number, prefix, link, recording, tally, random.split()));
         }
         for (Recipe recipe : Recipe.values()) {
             for (int i = 0; i < Math.max(2, machines.size()); i++) {
                 Machine machine = machines.get(i % machines.size());
-                writers.add(
-                        new HolderClient(
-                                recipe, prefix, machine, recording, tally, random.split()));
+                RandomGenerator own = random.split();
+                Supplier<Machine> place = () -> targets.comeAndGo() ? targets.any(own) : machine;
+                writers.add(new HolderClient(recipe, prefix, place, recording, tally, own));
             }
         }
         watches.forEach(Client::start);

@@ -12,6 +12,9 @@ public interface Journal {
     /// Counts a change of the members by its outcome, such as "added".
     void memberChange(String outcome);
 
+    /// Counts something else for the summary.
+    void note(String what);
+
     /// Records a violation.
     void anomaly(String text);
 }

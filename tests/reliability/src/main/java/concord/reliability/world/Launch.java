@@ -4,6 +4,7 @@ import concord.testkit.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Starts a member in its network namespace, with `faults.c` preloaded, the agent on its module
@@ -14,9 +15,16 @@ import java.util.stream.IntStream;
 /// @param agent the jar of the agent
 /// @param library `faults.c`, compiled
 /// @param etcd whether to open the etcd port
-record Launch(int number, Network network, Path agent, Path library, boolean etcd) {
+/// @param dns the hosts file of an instance with the autopilot, which finds its own name and
+///   address
+record Launch(
+        int number, Network network, Path agent, Path library, boolean etcd, Optional<Path> dns) {
 
     private static final String MEMBERS = "--cluster-members=";
+
+    /// Lets twenty JVMs share two cores.
+    private static final String FRUGAL =
+            "-XX:TieredStopAtLevel=1 -Dconcord.warm-up=false -Xms128m -XX:MetaspaceSize=128m";
 
     /// Prepares the process.
     ///
@@ -25,6 +33,16 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
     /// @param page the file shared with [Disk]
     ProcessBuilder prepare(Setup setup, Path directory, Path data, Path page) {
         List<String> command = new ArrayList<>(Network.enter(number));
+        if (dns.isPresent()) {
+            command.addAll(
+                    List.of(
+                            "unshare",
+                            "--uts",
+                            "sh",
+                            "-ec",
+                            "hostname $0; exec \"$@\"",
+                            "n" + number));
+        }
         command.addAll(
                 List.of(
                         "env",
@@ -33,13 +51,15 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
                         "FAULTS_DIRECTORY=" + data,
                         setup.image().resolve("bin/concord").toString(),
                         "start",
-                        "--node-id=n" + number,
                         "--cluster-name=reliability",
                         "--data-dir=" + data,
                         "--http-port=0",
                         "--agent-host=" + Network.address(number),
                         "--agent-port=" + Machine.AGENT_PORT));
-        if (network.members() > 1) {
+        if (dns.isEmpty()) {
+            command.add("--node-id=n" + number);
+        }
+        if (dns.isEmpty() && network.members() > 1) {
             command.add("--raft-host=" + network.raftHost(number));
             command.add("--raft-port=" + Network.RAFT_PORT);
             if (setup.settings().stream().noneMatch(it -> it.startsWith(MEMBERS))) {
@@ -57,9 +77,11 @@ record Launch(int number, Network network, Path agent, Path library, boolean etc
         builder.environment()
                 .put(
                         "CONCORD_JAVA_OPTS",
-                        "%s -ea:concord... -Xmx%dm -XX:+UseSerialGC --module-path %s"
+                        "%s %s -ea:concord... -Xmx%dm -XX:+UseSerialGC --module-path %s"
                                 .formatted(
                                         System.getenv().getOrDefault("CONCORD_JAVA_OPTS", ""),
+                                        dns.map(it -> FRUGAL + " -Djdk.net.hosts.file=" + it)
+                                                .orElse(""),
                                         setup.heapMegabytes(),
                                         agent));
         return builder.redirectErrorStream(true);

@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ public final class Machine {
     private final Output output;
     private Setup setup;
     private @Nullable Process process;
-    private boolean mayEnd;
+    private volatile boolean mayEnd;
 
     Machine(int number, Path directory, Launch launch, Setup usual, Disk disk) {
         this.number = number;
@@ -129,12 +131,27 @@ public final class Machine {
 
     /// Stops the process gracefully, and kills it after the time limit.
     public synchronized void stop(Duration limit) {
+        terminate();
+        awaitEnd(limit);
+        kill();
+    }
+
+    /// Sends SIGTERM, and does not wait.
+    public synchronized void terminate() {
         mayEnd = true;
         if (process != null) {
             process.destroy();
-            awaitEnd(limit);
         }
-        kill();
+    }
+
+    /// Whether the process was told to end, or has a fault that may end it.
+    public boolean isExpectedToEnd() {
+        return mayEnd;
+    }
+
+    /// Completes with the exit code of the process that was started last.
+    public synchronized CompletableFuture<Integer> exit() {
+        return Objects.requireNonNull(process).onExit().thenApply(Process::exitValue);
     }
 
     private void awaitEnd(Duration limit) {

@@ -1,8 +1,9 @@
 package concord.reliability.world;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -16,37 +17,54 @@ public final class Network {
 
     static final int RAFT_PORT = 7000;
 
-    private static final String PREFIX = "10.77.";
     private static final String BRIDGE = "concord0";
-    private static final String HARNESS = PREFIX + "255.254";
+
+    /// Without an address of its own, a bridge changes it when machines come and go.
+    private static final String BRIDGE_MAC = "02:00:00:00:00:01";
+
+    private static final String HARNESS = "10.76.0.1";
+    private static final String MASK = "/8";
     private static final int FIRST_RAFT_HOST = 10;
 
-    /// The last octet of each member's Raft address.
-    private final int[] raftHosts;
+    private final int members;
 
-    /// Builds the network.
+    /// The last octet of each member's Raft address, if it has ever moved.
+    private final Map<Integer, Integer> raftHosts = new ConcurrentHashMap<>();
+
+    /// Builds the network, without machines.
     ///
     /// @param members how many members there are, without the spare machine
-    public Network(int members) {
-        raftHosts = new int[members + 1];
-        Arrays.fill(raftHosts, FIRST_RAFT_HOST);
+    Network(int members) {
+        this.members = members;
         Tools.run("ip", "link", "set", "lo", "up");
-        Tools.run("ip", "link", "add", BRIDGE, "type", "bridge");
-        Tools.run("ip", "addr", "add", HARNESS + "/16", "dev", BRIDGE);
+        Tools.run("ip", "link", "add", BRIDGE, "address", BRIDGE_MAC, "type", "bridge");
+        Tools.run("ip", "addr", "add", HARNESS + MASK, "dev", BRIDGE);
         Tools.run("ip", "link", "set", BRIDGE, "up");
-        for (int member = 1; member <= raftHosts.length; member++) {
-            String namespace = namespace(member);
-            String leg = "leg" + member;
-            Tools.run("ip", "netns", "add", namespace);
-            Tools.run(
-                    "ip", "link", "add", leg, "type", "veth", "peer", "name", "eth0", "netns",
-                    namespace);
-            Tools.run("ip", "link", "set", leg, "master", BRIDGE, "up");
-            inside(member, "ip", "link", "set", "lo", "up");
-            inside(member, "ip", "addr", "add", address(member) + "/16", "dev", "eth0");
-            inside(member, "ip", "addr", "add", raftHost(member) + "/16", "dev", "eth0");
-            inside(member, "ip", "link", "set", "eth0", "up");
-        }
+    }
+
+    /// Connects a new machine.
+    void plug(int member) {
+        String namespace = namespace(member);
+        String leg = "leg" + member;
+        Tools.run("ip", "netns", "add", namespace);
+        Tools.run(
+                "ip", "link", "add", leg, "type", "veth", "peer", "name", "eth0", "netns",
+                namespace);
+        Tools.run("ip", "link", "set", leg, "master", BRIDGE, "up");
+        inside(member, "ip", "link", "set", "lo", "up");
+        inside(member, "ip", "addr", "add", address(member) + MASK, "dev", "eth0");
+        inside(member, "ip", "addr", "add", raftHost(member) + MASK, "dev", "eth0");
+        inside(member, "ip", "link", "set", "eth0", "up");
+    }
+
+    /// Removes a machine. Nothing answers at its addresses afterwards.
+    void unplug(int member) {
+        Tools.run("ip", "link", "del", "leg" + member);
+        Tools.run("ip", "netns", "del", namespace(member));
+    }
+
+    private static String subnet(int member) {
+        return "10." + (77 + member / 256) + "." + member % 256 + ".";
     }
 
     private static String namespace(int member) {
@@ -55,17 +73,21 @@ public final class Network {
 
     /// How many members there are.
     int members() {
-        return raftHosts.length - 1;
+        return members;
     }
 
     /// The address at which this process reaches a member.
     static String address(int member) {
-        return PREFIX + member + ".1";
+        return subnet(member) + 1;
     }
 
     /// The address at which the others reach a member.
     String raftHost(int member) {
-        return PREFIX + member + "." + raftHosts[member - 1];
+        return subnet(member) + lastOctet(member);
+    }
+
+    private int lastOctet(int member) {
+        return raftHosts.getOrDefault(member, FIRST_RAFT_HOST);
     }
 
     /// The Raft address, with its port.
@@ -81,18 +103,18 @@ public final class Network {
 
     /// Gives a member a new address and leaves the old one unused.
     public void move(int member) {
-        move(member, raftHosts[member - 1] + 1);
+        move(member, lastOctet(member) + 1);
     }
 
     /// Gives a member back the address that it had before it was moved.
     public void moveBack(int member) {
-        move(member, raftHosts[member - 1] - 1);
+        move(member, lastOctet(member) - 1);
     }
 
     private void move(int member, int host) {
-        inside(member, "ip", "addr", "del", raftHost(member) + "/16", "dev", "eth0");
-        raftHosts[member - 1] = host;
-        inside(member, "ip", "addr", "add", raftHost(member) + "/16", "dev", "eth0");
+        inside(member, "ip", "addr", "del", raftHost(member) + MASK, "dev", "eth0");
+        raftHosts.put(member, host);
+        inside(member, "ip", "addr", "add", raftHost(member) + MASK, "dev", "eth0");
     }
 
     /// Returns the command prefix that enters a member's namespace.
@@ -116,8 +138,15 @@ public final class Network {
         inside(to, "iptables", "-w", "-D", "INPUT", "-s", range(from), "-j", "DROP");
     }
 
+    /// Starts or ends dropping all traffic between a member and all others, future ones included.
+    void isolate(int member, boolean isCut) {
+        String rule = "iptables -w " + (isCut ? "-A " : "-D ");
+        inside(member, (rule + "INPUT -i eth0 ! -s " + HARNESS + " -j DROP").split(" ", -1));
+        inside(member, (rule + "OUTPUT -o eth0 ! -d " + HARNESS + " -j DROP").split(" ", -1));
+    }
+
     private static String range(int member) {
-        return PREFIX + member + ".0/24";
+        return subnet(member) + "0/24";
     }
 
     /// Throttles a member's total traffic to its peers.

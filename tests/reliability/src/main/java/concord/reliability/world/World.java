@@ -3,6 +3,8 @@ package concord.reliability.world;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// All machines and the network between them.
 public final class World implements AutoCloseable {
@@ -10,6 +12,7 @@ public final class World implements AutoCloseable {
     /// The configuration of the test environment.
     ///
     /// @param members the cluster size
+    /// @param autopilot whether machines are added later, and find each other through DNS
     /// @param image the image to run
     /// @param etcd whether members open their etcd port
     /// @param agent the jar of the agent
@@ -18,6 +21,7 @@ public final class World implements AutoCloseable {
     /// @param settings settings for every member in addition to those for membership
     public record Config(
             int members,
+            boolean autopilot,
             Path image,
             boolean etcd,
             Path agent,
@@ -31,13 +35,23 @@ public final class World implements AutoCloseable {
         }
     }
 
+    /// The name that resolves to all machines.
+    public static final String DNS_NAME = "reliability-headless";
+
     private static final int HEAP_MEGABYTES = 512;
 
+    private final Config config;
+    private final Path library;
     private final Network network;
-    private final List<Machine> machines = new ArrayList<>();
+    private final List<Machine> machines = new CopyOnWriteArrayList<>();
 
-    private World(Network network) {
-        this.network = network;
+    /// The machines that have not been removed.
+    private final List<Machine> existing = new ArrayList<>();
+
+    private World(Config config, Path library) {
+        this.config = config;
+        this.library = library;
+        this.network = new Network(config.members());
     }
 
     /// Creates the environment without starting any process.
@@ -57,22 +71,60 @@ public final class World implements AutoCloseable {
                 library.toString(),
                 config.faults().toString(),
                 "-ldl");
-        World world = new World(new Network(config.members()));
-        for (int number = 1; number <= config.members() + 1; number++) {
-            world.machines.add(machine(number, config, world.network, library));
+        World world = new World(config, library);
+        while (!config.autopilot() && world.machines.size() <= config.members()) {
+            world.add();
         }
         return world;
     }
 
-    private static Machine machine(int number, Config config, Network network, Path library) {
+    /// Adds a machine with a new name, a new address and an empty disk, and lists it in DNS.
+    public synchronized Machine add() {
+        int number = machines.size() + 1;
         Path directory = config.directory().resolve("n" + number);
         Tools.empty(directory);
-        return new Machine(
-                number,
-                directory,
-                new Launch(number, network, config.agent(), library, config.etcd()),
-                new Setup(config.image(), HEAP_MEGABYTES, config.settings()),
-                new Disk(directory.resolve(Machine.PAGE)));
+        network.plug(number);
+        Optional<Path> dns = Optional.of(hosts()).filter(_ -> config.autopilot());
+        Machine machine =
+                new Machine(
+                        number,
+                        directory,
+                        new Launch(number, network, config.agent(), library, config.etcd(), dns),
+                        new Setup(config.image(), HEAP_MEGABYTES, config.settings()),
+                        new Disk(directory.resolve(Machine.PAGE)));
+        machines.add(machine);
+        existing.add(machine);
+        writeHosts();
+        return machine;
+    }
+
+    /// Takes away the address, the DNS entry and the disk of a machine. Its output stays.
+    public synchronized void remove(Machine machine) {
+        if (existing.remove(machine)) {
+            writeHosts();
+            network.unplug(machine.number());
+            machine.empty();
+        }
+    }
+
+    /// Cuts a machine off from all others, or reconnects it. Ignores one that was removed.
+    public synchronized void isolate(Machine machine, boolean isCut) {
+        if (existing.contains(machine)) {
+            network.isolate(machine.number(), isCut);
+        }
+    }
+
+    private Path hosts() {
+        return config.directory().resolve("hosts");
+    }
+
+    /// Lists every machine under its own name and the common one, as a headless service does.
+    private void writeHosts() {
+        Tools.replace(
+                hosts(),
+                existing.stream()
+                        .map(it -> network.raftHost(it.number()) + " " + it.name() + " " + DNS_NAME)
+                        .toList());
     }
 
     /// The network between the machines.
@@ -100,9 +152,10 @@ public final class World implements AutoCloseable {
         return machines.stream().flatMap(machine -> machine.failedAssertion().stream()).toList();
     }
 
-    /// Ends every process.
+    /// Ends every process, and keeps the disks.
     @Override
-    public void close() {
+    public synchronized void close() {
+        existing.clear();
         machines.forEach(Machine::kill);
     }
 }
