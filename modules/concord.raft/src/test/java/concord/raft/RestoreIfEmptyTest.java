@@ -132,7 +132,10 @@ class RestoreIfEmptyTest {
         CompletableFuture<Concord> late =
                 opening.getOrDefault(victim.join(), new CompletableFuture<>());
         List<CompletableFuture<Concord>> others =
-                opening.values().stream().filter(it -> !it.equals(late)).toList();
+                opening.keySet().stream()
+                        .filter(it -> !it.equals(victim.join()))
+                        .map(opening::get)
+                        .toList();
         try {
             Await.until("another member leads", () -> !leader.equals(victim.join()));
             skippedNanos = Duration.ofSeconds(61).toNanos(); // the abandoned restore expires
