@@ -2,7 +2,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// A test endpoint that exposes a member's store over JSON Lines.
 ///
-/// It is added to the module path of an unmodified image, so the tests run the shipped code.
+/// It is added to the class path of an unmodified image, so the tests run the shipped code.
 ///
 /// @provides concord.core.spi.EndpointProvider the agent, with `agent.host` and `agent.port`
 @NullMarked

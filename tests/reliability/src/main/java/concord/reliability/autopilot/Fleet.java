@@ -119,9 +119,7 @@ public final class Fleet {
 
     /// Follows an instance from its start to its end.
     private void attend(Machine machine) {
-        Waiting.until(
-                () -> !machine.isRunning() || probe.status(machine).path("ready").asBoolean(),
-                Duration.ofDays(1));
+        Waiting.until(() -> !machine.isRunning() || isReady(machine), Duration.ofDays(1));
         synchronized (this) {
             if (staying.contains(machine) && machine.isRunning()) {
                 ready.add(machine);
@@ -141,6 +139,12 @@ public final class Fleet {
         }
         world.remove(machine);
         existing.remove(machine);
+    }
+
+    /// The agent answers before the etcd port does. The banner follows the last port.
+    private boolean isReady(Machine machine) {
+        return probe.status(machine).path("ready").asBoolean()
+                && machine.output().stream().anyMatch(line -> line.contains("  listens  "));
     }
 
     private synchronized void stopped(Machine machine, int code, Duration took) {

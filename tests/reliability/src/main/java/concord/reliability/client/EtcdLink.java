@@ -32,8 +32,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 /// A gRPC connection to a member's etcd port.
 final class EtcdLink implements Link {
 
-    private static final Duration CONNECT = Duration.ofSeconds(2);
-
     private final ManagedChannel channel;
     private final int patienceMillis;
 
@@ -51,7 +49,9 @@ final class EtcdLink implements Link {
                                 InsecureChannelCredentials.create())
                         .disableRetry()
                         .build();
-        if (!Waiting.until(() -> channel.getState(true) == ConnectivityState.READY, CONNECT)) {
+        if (!Waiting.until(
+                () -> channel.getState(true) == ConnectivityState.READY,
+                Duration.ofMillis(patienceMillis))) {
             channel.shutdownNow();
             throw new IOException("cannot connect to " + machine.name());
         }

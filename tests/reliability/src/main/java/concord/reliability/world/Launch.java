@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Starts a member in its network namespace, with `faults.c` preloaded, the agent on its module
-/// path, and Concord's `assert`s switched on.
+/// Starts a member in its network namespace, with `faults.c` preloaded, the agent on its class
+/// path, and Concord's `assert`s switched on. A module path would disable the AOT cache.
 ///
 /// @param number the member's number
 /// @param network the network
@@ -77,7 +77,7 @@ record Launch(
         builder.environment()
                 .put(
                         "CONCORD_JAVA_OPTS",
-                        "%s %s -ea:concord... -Xmx%dm -XX:+UseSerialGC --module-path %s"
+                        "%s %s -ea:concord... -Xmx%dm -XX:+UseSerialGC -cp %s"
                                 .formatted(
                                         System.getenv().getOrDefault("CONCORD_JAVA_OPTS", ""),
                                         dns.map(it -> FRUGAL + " -Djdk.net.hosts.file=" + it)
