@@ -490,7 +490,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void handOver() {
-        leadershipTransfer.leave();
+        if (!settings.get(RaftSettings.LEAVE_ON_STOP)) { // else the autopilot knows a better heir
+            leadershipTransfer.leave();
+        }
     }
 
     @Override

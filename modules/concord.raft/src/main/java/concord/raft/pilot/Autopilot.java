@@ -40,7 +40,9 @@ public final class Autopilot {
     private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /// Leaves a stopping member time to leave even if another one is down.
-    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long DOWN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long HEIR_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private record Wish(Peer peer, boolean isLeaving, long nanos) {}
 
@@ -57,7 +59,12 @@ public final class Autopilot {
 
     // Confined to the thread that ticks.
     private final Map<String, Long> silentSince = new HashMap<>();
+    private final Map<String, Long> unreadySince = new HashMap<>();
     private long plannedNanos = System.nanoTime();
+
+    /// When this member was last seen to be no leader, or not leaving.
+    private long stayedNanos = plannedNanos;
+
     private List<String> awaited = List.of();
 
     public Autopilot(
@@ -152,9 +159,13 @@ public final class Autopilot {
     /// Starts the next step, if one is due. Called periodically by one thread.
     public void tick() {
         long now = System.nanoTime();
-        if (view.leads().isEmpty()) {
+        boolean leads = view.leads().isPresent();
+        if (!leads || !wishes.containsKey(node)) {
+            stayedNanos = now;
+        }
+        if (!leads) {
             silentSince.clear();
-            wishes.clear();
+            unreadySince.clear();
         } else if (!isBusy && (hasNews || now - plannedNanos > INTERVAL_NANOS)) {
             hasNews = false;
             plannedNanos = now;
@@ -185,6 +196,7 @@ public final class Autopilot {
             return; // it has completed its own removal, and steps down
         }
         silentSince.keySet().retainAll(members);
+        unreadySince.keySet().retainAll(members);
         List<Seat> seats = members.stream().map(id -> seat(id, voters.contains(id), now)).toList();
         List<Peer> applicants =
                 applicants(members).stream()
@@ -197,22 +209,36 @@ public final class Autopilot {
                 });
     }
 
+    /// A leaving leader waits a moment, to learn who else is leaving before it picks an heir.
     private Seat seat(String id, boolean votes, long now) {
         Wish wish = wishes.get(id);
-        return new Seat(id, votes, health(id, votes, now), wish != null && wish.isLeaving);
+        boolean isLeaving = wish != null && wish.isLeaving;
+        if (!id.equals(node)) {
+            return new Seat(id, votes, health(id, votes, now), isLeaving);
+        }
+        return new Seat(id, votes, Health.READY, isLeaving && now - stayedNanos > HEIR_NANOS);
     }
 
     private Health health(String id, boolean votes, long now) {
-        if (id.equals(node) || followers.lag(id) >= 0) {
-            silentSince.remove(id);
-            return id.equals(node) || followers.isReady(id) ? Health.READY : Health.UNSURE;
-        }
-        long silence = now - silentSince.computeIfAbsent(id, first -> now);
+        long unready = lasted(unreadySince, id, !followers.isReady(id), now);
+        long silence = lasted(silentSince, id, followers.lag(id) < 0, now);
         // A learner that installs a large snapshot answers only probes.
         if (silence > graceNanos && (votes || probes.silence(id).isPresent())) {
             return Health.GONE;
         }
-        return silence > Math.min(graceNanos / 4, SILENT_NANOS) ? Health.SILENT : Health.UNSURE;
+        if (unready < 0) {
+            return Health.READY;
+        }
+        return unready > Math.min(graceNanos, DOWN_NANOS) ? Health.DOWN : Health.UNSURE;
+    }
+
+    /// For how long a condition has held for a member, or -1 if it does not.
+    private static long lasted(Map<String, Long> since, String id, boolean holds, long now) {
+        if (holds) {
+            return now - since.computeIfAbsent(id, first -> now);
+        }
+        since.remove(id);
+        return -1;
     }
 
     private void carryOut(Planner.Step step, Lineup before, List<Peer> applicants) {

@@ -18,10 +18,10 @@ final class Planner {
     enum Health {
         /// It answers and is up to date.
         READY,
-        /// It is behind, or has only just fallen silent.
+        /// It has only just joined, fallen behind or fallen silent.
         UNSURE,
-        /// It has been silent for some seconds.
-        SILENT,
+        /// It has been behind or silent for some seconds.
+        DOWN,
         /// It has been silent for the whole grace period.
         GONE
     }
@@ -101,9 +101,13 @@ final class Planner {
         fill(next, seats, where(learners, it -> it.isReady() && it.stays()));
         // Only a voter that leaves on purpose shrinks the cluster. It may return otherwise.
         fill(next, target, where(before, it -> !it.isLeaving));
+        if (learners.stream().anyMatch(it -> it.health == Health.UNSURE && it.stays())) {
+            fill(next, target, before); // leaving voters wait for that successor
+        }
         if (!hasMajority(next)) {
-            // The leaving voters are about to stop. Without the silent ones, the rest can go on.
-            next.removeIf(it -> it.health.compareTo(Health.SILENT) >= 0);
+            // The leaving voters are about to stop. Without those that are down, the rest can go
+            // on.
+            next.removeIf(it -> it.health.compareTo(Health.DOWN) >= 0);
         }
         return hasMajority(next) ? next : before;
     }
@@ -127,12 +131,12 @@ final class Planner {
         if (learners.contains(seat)) {
             return Optional.empty();
         }
-        boolean isSilent = seat.health.compareTo(Health.SILENT) >= 0;
+        boolean isDown = seat.health.compareTo(Health.DOWN) >= 0;
         return Optional.of(
                 seat.id
                         + (seat.isLeaving
                                 ? " leaves"
-                                : isSilent
+                                : isDown
                                         ? " is dropped, as it does not answer"
                                         : " is dropped, as there are enough voters"));
     }

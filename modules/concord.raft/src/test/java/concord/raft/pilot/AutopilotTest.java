@@ -53,9 +53,9 @@ class AutopilotTest {
             Quorum quorum = fleet.get("d").quorum();
             assertEquals(1, quorum.tolerance());
             learner.put("after", Value.of(3));
-            String reasons = fleet.get("d").quorum().decisions().toString();
-            assertTrue(reasons.contains(leaver + " leaves"), reasons);
-            assertTrue(reasons.contains(fleet.id("d") + " gets a vote"), reasons);
+            assertEquals(
+                    leaver + " leaves; " + fleet.id("d") + " gets a vote",
+                    quorum.decisions().getLast().reason());
         }
     }
 
@@ -78,6 +78,7 @@ class AutopilotTest {
                             Thread.ofPlatform()::start);
 
             fleet.stop("a", "b", "c");
+            assertEquals(3, fleet.get("f").quorum().voters().size());
             fleet.awaitRest(3);
             fleet.stop("d", "e");
             fleet.awaitRest(1);

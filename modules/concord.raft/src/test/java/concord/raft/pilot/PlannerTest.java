@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The planner's decisions, case by case and over random histories.
 class PlannerTest {
 
-    /// Voters are upper case and `A` leads. `>` is leaving, `?` unsure, `!` silent and `x` gone.
+    /// Voters are upper case and `A` leads. `>` is leaving, `?` unsure, `!` down and `x` gone.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -46,6 +46,9 @@ class PlannerTest {
                     A B C> d     | 3 | C leaves; d gets a vote
                     A B> C> d e  | 3 | B leaves; C leaves; d gets a vote; e gets a vote
                     A B C>       | 3 | C leaves
+                    A B C> d?    | 3 |
+                    A B C> d!    | 3 | C leaves
+                    A B> C> d e? | 3 | C leaves; d gets a vote
                     A B> C?      | 3 |
                     A B> C!      | 3 | B leaves; C is dropped, as it does not answer
                     A Bx Cx d e  | 3 |
@@ -69,7 +72,7 @@ class PlannerTest {
         Health health =
                 switch (text.substring(1)) {
                     case "?" -> Health.UNSURE;
-                    case "!" -> Health.SILENT;
+                    case "!" -> Health.DOWN;
                     case "x" -> Health.GONE;
                     default -> Health.READY;
                 };
