@@ -97,7 +97,7 @@ public final class ClusterCommands {
         table(answered).print(lines::add);
         answered.stream()
                 .flatMap(it -> it.quorum().stream())
-                .max(Comparator.comparing(Quorum::tolerance))
+                .max(Comparator.comparingInt(Quorum::tolerance))
                 .filter(it -> it.autopilot() || !it.missing().isEmpty())
                 .ifPresent(it -> lines.addAll(QuorumText.lines(it)));
         call.answer()

@@ -24,7 +24,7 @@ record QuorumCheck(Quorum quorum) {
                                 ? told(status.path("quorum"))
                                 : listed(status.path("members")))
                 .filter(view -> !view.voters().isEmpty())
-                .max(Comparator.comparing(Quorum::tolerance))
+                .max(Comparator.comparingInt(Quorum::tolerance))
                 .map(view -> new QuorumCheck(view).findings())
                 .orElse(List.of());
     }
