@@ -90,13 +90,10 @@ class ClusterCheckTest {
     /// A member with the autopilot and without a leader.
     private static ProbeResult seeing(String voters, String missing) {
         String quorum =
-                "{'voters': [%s], 'learners': ['x', 'y'], 'missing': [%s], 'autopilot': true, 'decisions': []}";
-        return answered(
-                "a",
-                0,
-                "null",
-                "0.2.0",
-                "null, \"quorum\": " + quorum.formatted(voters, missing).replace('\'', '"'));
+                "{'voters': [%s], 'learners': ['x', 'y'], 'missing': [%s], 'autopilot': true, 'decisions': []}"
+                        .formatted(voters, missing)
+                        .replace('\'', '"');
+        return answered("a", 0, "null", "0.2.0", "null, \"quorum\": " + quorum);
     }
 
     @Test
