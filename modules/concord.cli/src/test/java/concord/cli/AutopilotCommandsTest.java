@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.LogManager;
@@ -92,6 +93,17 @@ class AutopilotCommandsTest {
                     recovery.out() + recovery.err());
         } finally {
             first.close();
+        }
+        aNewInstanceJoinsTheSurvivor();
+    }
+
+    private void aNewInstanceJoinsTheSurvivor() {
+        Map<String, String> fresh = new HashMap<>(settings(0));
+        fresh.put("data.dir", directory.resolve("fresh").toString());
+        fresh.put("cluster.members", "seed@127.0.0.1:" + ports.getLast());
+        try (Concord survivor = Concord.open(Settings.parse(settings(1)));
+                Concord joined = Concord.open(Settings.parse(fresh))) {
+            assertEquals(List.of(survivor.status().node()), joined.quorum().voters());
         }
     }
 }
