@@ -6,14 +6,18 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 
 /// Finds the instances of an application in the database that they share. Each member needs an
 /// object of its own, and connections that commit automatically.
 ///
-/// A row expires 30 s after its last renewal, by the database's clock.
+/// A row expires 30 s after its last renewal, by the database's clock. An instance relies on that
+/// only after it has itself reached the database for as long: after an outage, the rows of running
+/// members have expired too, and new instances would form a second cluster beside them.
 class JdbcDiscovery implements MemberDiscovery {
 
     /// Belongs in the application's schema.
@@ -27,14 +31,26 @@ class JdbcDiscovery implements MemberDiscovery {
             """;
 
     private static final String OWN = "cluster_name = ? AND address = ?";
-    private static final String EXPIRED = "seen < CURRENT_TIMESTAMP - INTERVAL '30' SECOND";
+    private static final String OLDER = "seen < CURRENT_TIMESTAMP - INTERVAL ";
+    private static final Duration EXPIRY = Duration.ofSeconds(30);
+    private static final Duration OUTAGE = Duration.ofSeconds(10);
     private static final int TIMEOUT_SECONDS = 5;
 
     private final DataSource database;
+    private final LongSupplier nanoTime;
     private String cluster = "";
     private String address = "";
+    private long renewedNanos;
+    private long connectedNanos;
 
     JdbcDiscovery(DataSource database) {
+        this(database, System::nanoTime);
+    }
+
+    JdbcDiscovery(DataSource database, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.renewedNanos = nanoTime.getAsLong();
+        this.connectedNanos = renewedNanos;
         this.database = database;
     }
 
@@ -45,12 +61,19 @@ class JdbcDiscovery implements MemberDiscovery {
         if (update("UPDATE concord_members SET seen = CURRENT_TIMESTAMP WHERE " + OWN) == 0) {
             update("INSERT INTO concord_members VALUES (?, ?, CURRENT_TIMESTAMP)");
         }
+        long now = nanoTime.getAsLong();
+        if (now - renewedNanos > OUTAGE.toNanos()) {
+            connectedNanos = now;
+        }
+        renewedNanos = now;
     }
 
     @Override
     public List<String> addresses() throws SQLException {
-        String sql =
-                "SELECT address FROM concord_members WHERE cluster_name = ? AND NOT " + EXPIRED;
+        String sql = "SELECT address FROM concord_members WHERE cluster_name = ?";
+        if (nanoTime.getAsLong() - connectedNanos > EXPIRY.toNanos()) {
+            sql += " AND NOT " + OLDER + "'" + EXPIRY.toSeconds() + "' SECOND";
+        }
         try (Connection connection = database.getConnection();
                 PreparedStatement select = connection.prepareStatement(sql)) {
             select.setQueryTimeout(TIMEOUT_SECONDS);
@@ -68,7 +91,7 @@ class JdbcDiscovery implements MemberDiscovery {
     /// Also deletes the rows that killed instances have left.
     @Override
     public void unregister() throws SQLException {
-        update("DELETE FROM concord_members WHERE (" + OWN + ") OR " + EXPIRED);
+        update("DELETE FROM concord_members WHERE (" + OWN + ") OR " + OLDER + "'1' DAY");
     }
 
     private int update(String sql) throws SQLException {

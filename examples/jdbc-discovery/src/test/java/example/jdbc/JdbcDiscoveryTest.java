@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class JdbcDiscoveryTest {
         }
     }
 
-    private final List<Integer> ports = FreePorts.find(3);
+    private final List<Integer> ports = FreePorts.find(2);
 
     @TempDir Path directory;
 
@@ -40,14 +41,33 @@ class JdbcDiscoveryTest {
     }
 
     @Test
-    void instancesFormAClusterDespiteTheRowOfAKilledOne() throws SQLException {
+    void anExpiredRowCountsUntilItsOwnerHasHadTimeToRenewIt() throws SQLException {
         try (Connection connection = database().getConnection();
                 Statement sql = connection.createStatement()) {
             sql.execute(JdbcDiscovery.TABLE);
             sql.execute(
-                    "INSERT INTO concord_members VALUES ('concord', '127.0.0.1:"
-                            + ports.getLast()
-                            + "', CURRENT_TIMESTAMP - INTERVAL '31' SECOND)");
+                    "INSERT INTO concord_members VALUES ('concord', 'old:1', CURRENT_TIMESTAMP - INTERVAL '31' SECOND)");
+            AtomicLong seconds = new AtomicLong();
+            var discovery = new JdbcDiscovery(database(), () -> seconds.get() * 1_000_000_000);
+            for (; seconds.get() <= 30; seconds.addAndGet(5)) {
+                discovery.register(Settings.defaults(), "new:1");
+                assertEquals(2, discovery.addresses().size());
+            }
+
+            discovery.register(Settings.defaults(), "new:1");
+            assertEquals(List.of("new:1"), discovery.addresses());
+
+            seconds.addAndGet(60); // an outage
+            discovery.register(Settings.defaults(), "new:1");
+            assertEquals(2, discovery.addresses().size());
+        }
+    }
+
+    @Test
+    void instancesFormOneClusterAndLeaveNoRows() throws SQLException {
+        try (Connection connection = database().getConnection();
+                Statement sql = connection.createStatement()) {
+            sql.execute(JdbcDiscovery.TABLE);
 
             var opening =
                     CompletableFuture.supplyAsync(
