@@ -84,6 +84,7 @@ public final class FirstRestore {
             subject = name.get();
             Path file = directory.resolve(subject);
             Backup backup = backups.verify(subject);
+            backups.requirePast(backup);
             backups.requireRoom(file);
             repeat(() -> {
                 requireNewHistory();
@@ -113,7 +114,9 @@ public final class FirstRestore {
     /// Goes by the time in the name, which a damaged file still has. Such a file may be this
     /// cluster's.
     private Optional<String> newest() throws IOException {
-        if (!Files.isDirectory(directory) && !Files.notExists(directory)) {
+        // A directory that was chosen and is missing may be a volume that is not mounted.
+        boolean mayBeMissing = !settings.isSet(Settings.BACKUP_DIR) && Files.notExists(directory);
+        if (!Files.isDirectory(directory) && !mayBeMissing) {
             throw new NotDirectoryException(directory.toString());
         }
         return backups.list().stream()

@@ -247,6 +247,16 @@ public final class LocalBackups implements Backups {
         return new Restored(done.revision(), done.count(), backup);
     }
 
+    /// Refuses a backup that was dated by a fast clock, since later ones would seem older.
+    void requirePast(Backup backup) {
+        if (backup.createdAt().isAfter(clock.instant().plus(Duration.ofHours(1)))) {
+            throw new ConcordException.InvalidRequest(
+                    "it is dated "
+                            + backup.createdAt()
+                            + ", so its clock or this member's is wrong");
+        }
+    }
+
     /// @throws ConcordException.Overloaded if the restore would exceed the store's memory limit
     void requireRoom(Path file) throws IOException {
         MemoryBounds bounds = calls.engine().bounds(MemoryBounds.of(settings));

@@ -15,12 +15,14 @@ import concord.core.command.RestoreCommand;
 import concord.core.engine.memory.MemoryEngine;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
+import concord.core.spi.Surroundings;
 import concord.core.store.Calls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -69,9 +71,7 @@ class FirstRestoreTest {
 
     @Test
     void withoutABackupTheStoreStartsEmptyInANewHistory() {
-        try (Concord concord =
-                Concord.inMemory(
-                        settings().set(Settings.BACKUP_DIR, directory.resolve("none")).build())) {
+        try (Concord concord = Concord.inMemory(settings().build())) {
             assertEquals(0, concord.status().keys());
             assertTrue(concord.status().revision() > 1L << 50);
         }
@@ -101,11 +101,30 @@ class FirstRestoreTest {
 
     @Test
     void anUnusableDirectoryIsNotTakenForAnEmptyOne() throws IOException {
-        Settings settings =
-                settings()
-                        .set(Settings.BACKUP_DIR, Files.createFile(directory.resolve("file")))
-                        .build();
-        assertThrows(ConcordException.OpenFailed.class, () -> Concord.inMemory(settings));
+        for (Path unusable :
+                List.of(Files.createFile(directory.resolve("file")), directory.resolve("none"))) {
+            Settings settings = settings().set(Settings.BACKUP_DIR, unusable).build();
+            assertThrows(ConcordException.OpenFailed.class, () -> Concord.inMemory(settings));
+        }
+    }
+
+    @Test
+    void aBackupFromTheFutureIsRefused() {
+        backUp("concord", 1);
+        Surroundings yearAgo =
+                new Surroundings() {
+                    @Override
+                    public InstantSource wallClock() {
+                        return InstantSource.offset(InstantSource.system(), Duration.ofDays(-365));
+                    }
+                };
+
+        var refused =
+                assertThrows(
+                        ConcordException.OpenFailed.class,
+                        () -> Concord.inMemory(settings().build(), yearAgo));
+
+        assertTrue(refused.toString().contains("is dated"), refused::toString);
     }
 
     @Test
