@@ -117,8 +117,6 @@ final class ClusterMode extends RatisMode implements ClusterView {
         network.requireFreePort();
         int expected = settings.get(RaftSettings.JOIN_ONLY) ? Formation.NEVER : network.expected();
         GrpcTlsConfig tls = network.tls(surroundings);
-        // Discovery starts listening, so all settings are validated before it.
-        this.discovery = network.discovery(surroundings);
         this.links =
                 new Links(
                         self.id(),
@@ -129,31 +127,29 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 new Formation.Rules(
                         name, expected, network.isStatic() && !hasAutopilot, hasAutopilot);
         this.consent = new Consent(self, rules, links, directory);
-        this.formation = new Formation(self, rules, waiting, discovery, links, consent);
         this.removal = new Removal(self.id());
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
                     .prepare(consent.founders(known.get().toString()));
         }
-        this.raft =
-                new RaftMember(
-                        self.id(),
-                        directory.raft(),
-                        member.logMachine(),
-                        Transport.grpc(
-                                settings,
-                                directory.raft(),
-                                new PeerService(
-                                        new PeerRequestHandler(
-                                                this, self.id(), name, consent, followers, member)),
-                                new GrpcTransport.Parts(
-                                        links,
-                                        addresses,
-                                        followers,
-                                        new AppendReceiver(),
-                                        hasAutopilot),
-                                surroundings.wire(),
-                                tls));
+        var service =
+                new PeerService(
+                        new PeerRequestHandler(this, self.id(), name, consent, followers, member));
+        var parts =
+                new GrpcTransport.Parts(
+                        links, addresses, followers, new AppendReceiver(), hasAutopilot);
+        Transport transport =
+                Transport.grpc(
+                        settings, directory.raft(), service, parts, surroundings.wire(), tls);
+        // Discovery announces this member until it is closed, so it starts after the checks.
+        this.discovery = network.discovery(surroundings);
+        try {
+            this.raft = new RaftMember(self.id(), directory.raft(), member.logMachine(), transport);
+        } catch (IOException | RuntimeException e) {
+            discovery.close();
+            throw e;
+        }
+        this.formation = new Formation(self, rules, waiting, discovery, links, consent);
         this.leadershipTransfer = new LeadershipTransfer(self.id(), raft, followers, silence);
         this.router = new Router(raft::submit, member.committer(), links, this, member.common());
         this.barrier =

@@ -167,6 +167,9 @@ public final class YamlFile {
         if (String.valueOf(e.getContext()).contains("scanning an alias")) {
             return "'*' starts an alias; put the value in quotes, or use 0.0.0.0 for all addresses";
         }
+        if (problem.contains("undefined alias")) { // the text may be a secret
+            return "found an undefined alias; put the value in quotes";
+        }
         if (problem.contains("found another document")) {
             return problem + "; remove the '---' line and everything after it";
         }
