@@ -17,8 +17,8 @@ public enum Round {
     /// Stops the oldest at once.
     SHRINK;
 
-    /// Gives a fault the chance to begin between two steps.
-    private static final Duration BREATH = Duration.ofMillis(100);
+    /// Lets the next fault get ready, so that it can begin together with a step.
+    private static final Duration BREATH = Duration.ofMillis(600);
 
     /// Carries out the round.
     ///

@@ -33,7 +33,7 @@ public final class Trouble {
     public static final Duration REPLACE_AFTER = Duration.ofSeconds(5);
 
     private static final Duration SETTLING = Duration.ofMillis(300);
-    private static final Duration NEXT_CHANGE = Duration.ofSeconds(10);
+    private static final Duration NEXT_CHANGE = Duration.ofSeconds(6);
     private static final int INTO_CHANGE_MILLIS = 150;
     private static final int SHORTEST_MILLIS = 300;
     private static final int LONGEST_REST_MILLIS = 2_000;
