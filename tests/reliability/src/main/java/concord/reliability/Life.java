@@ -16,8 +16,7 @@ import java.util.SplittableRandom;
 /// The life of a cluster with the autopilot: deployments, growth and shrinking, one period each.
 final class Life {
 
-    /// The settings of every instance.
-    static final List<String> SETTINGS =
+    private static final List<String> SETTINGS =
             List.of(
                     "--cluster-autopilot=true",
                     "--cluster-discovery=dns",
@@ -26,7 +25,6 @@ final class Life {
                     "--cluster-secret=the-secret-of-a-fault-test",
                     "--cluster-leave-on-stop=true",
                     "--cluster-replace-after=" + Trouble.REPLACE_AFTER.toSeconds() + "s",
-                    "--raft-election-timeout=1s",
                     "--limits-operation-timeout=3s",
                     "--history-max-bytes=8MiB",
                     "--snapshot-log-bytes=2MiB");
@@ -59,6 +57,13 @@ final class Life {
         this.report = report;
         this.fleet = new Fleet(world, report);
         this.random = new SplittableRandom(plan.seed());
+    }
+
+    /// Returns the settings of every instance.
+    static List<String> settings(Plan.Autopilot options) {
+        List<String> all = new ArrayList<>(SETTINGS);
+        all.add("--raft-election-timeout=" + options.electionTimeout());
+        return all;
     }
 
     /// Runs rounds until the time is up, or the cluster is stuck.

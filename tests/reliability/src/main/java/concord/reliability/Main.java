@@ -77,7 +77,7 @@ public final class Main {
                 };
         List<String> settings =
                 plan.autopilot().isPresent()
-                        ? Life.SETTINGS
+                        ? Life.settings(plan.autopilot().get())
                         : List.of("--limits-operation-timeout=2s", "--snapshot-log-bytes=1MiB");
         return new World.Config(
                 plan.members(),

@@ -51,7 +51,8 @@ record Plan(
     /// @param largest the size to which the cluster grows
     /// @param rounds the kinds of round that take place
     /// @param calmPercent the share of rounds without faults
-    record Autopilot(int largest, Set<Round> rounds, int calmPercent) {}
+    /// @param electionTimeout the value of `raft.election-timeout`
+    record Autopilot(int largest, Set<Round> rounds, int calmPercent, String electionTimeout) {}
 
     @Command(
             name = "tests/reliability/run",
@@ -112,6 +113,9 @@ record Plan(
                 names = "--calm",
                 description = "with --autopilot: percentage of rounds without faults (default: 40)")
         int percent = 40;
+
+        @Option(names = "--election-timeout", description = "with --autopilot (default: 1s)")
+        String time = "1s";
     }
 
     private static final String WORLD = "tests/reliability/target/world";
@@ -150,7 +154,8 @@ record Plan(
                             new Autopilot(
                                     options.largest,
                                     EnumSet.copyOf(options.round),
-                                    options.percent));
+                                    options.percent,
+                                    options.time));
         }
         return new Plan(
                 options.seed,
