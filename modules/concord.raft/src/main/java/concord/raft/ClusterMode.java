@@ -267,8 +267,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void awaitReady(Supplier<@Nullable String> stopped) {
         Opening opening = new Opening(self, this, barrier, maintenance, announcer);
+        boolean isJoining = hasAutopilot && consent.founders(idText).isEmpty() && !isMember();
         boolean isServed =
-                hasAutopilot && consent.founders(idText).isEmpty() && !isMember()
+                isJoining
                         ? opening.awaitAdmission(name, waiting, this::refusal, stopped)
                         : opening.awaitLeader(stopped);
         if (isServed) {
@@ -405,6 +406,14 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public List<Peer> others() {
         return roster().others();
+    }
+
+    @Override
+    public List<Peer> otherVoters() {
+        return roster().voters().stream()
+                .flatMap(half -> half.others().stream())
+                .distinct()
+                .toList();
     }
 
     @Override

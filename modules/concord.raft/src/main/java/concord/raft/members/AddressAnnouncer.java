@@ -151,10 +151,11 @@ public final class AddressAnnouncer {
         return result.isFinal && !isKnown() ? problem() : Optional.empty();
     }
 
-    /// Announces this member's address to all known endpoints.
+    /// Announces this member's address to the voters, and a new one to all known endpoints.
     private Result announce() {
-        List<Peer> others = view.others();
-        Set<Endpoint> places = new LinkedHashSet<>(discovery.endpoints());
+        boolean isNew = !isKnown();
+        List<Peer> others = isNew ? view.others() : view.otherVoters();
+        Set<Endpoint> places = new LinkedHashSet<>(isNew ? discovery.endpoints() : Set.of());
         others.forEach(peer -> places.add(peer.address()));
         places.remove(self.address());
         byte[] message =

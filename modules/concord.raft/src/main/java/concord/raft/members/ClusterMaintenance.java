@@ -33,6 +33,9 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     /// For a member that answers on an unbroken stream, and so has nothing new to report.
     private static final long CALM_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /// Only the leader needs to know soon that a learner is gone.
+    private static final long LEARNER_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final long INQUIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// The minimum time a new leader waits for a slow member to report the log time. Without a
@@ -77,6 +80,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
     private final Set<String> manual = ConcurrentHashMap.newKeySet();
     private long lastProbe;
+    private long askedLearners = System.nanoTime() - LEARNER_PROBE_INTERVAL_NANOS;
     private long askedClock;
     private long checked = System.nanoTime();
     private long hadLeader = System.nanoTime();
@@ -193,7 +197,14 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         lastProbe = now;
         List<Peer> others = view.others();
         forgetAllBut(others);
-        for (Peer peer : others) {
+        boolean asksLearners =
+                view.isLeading()
+                        || (!isWithoutLeader()
+                                && now - askedLearners > LEARNER_PROBE_INTERVAL_NANOS);
+        if (asksLearners) {
+            askedLearners = now;
+        }
+        for (Peer peer : asksLearners ? others : view.otherVoters()) {
             if (isDue(peer, now) && asked.add(peer.id())) {
                 answers.remove(peer.id());
                 var unused =

@@ -23,6 +23,10 @@ public interface ClusterView extends Leadership {
     /// All other members, including joining and leaving ones.
     List<Peer> others();
 
+    /// The other members that vote. Only they are asked while there is no leader, since requests
+    /// between all of many learners would starve the election.
+    List<Peer> otherVoters();
+
     /// The member from which entries arrive. It may be unreachable from here.
     Optional<Peer> heardLeader();
 

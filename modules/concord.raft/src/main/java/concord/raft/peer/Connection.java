@@ -26,12 +26,10 @@ public final class Connection {
     /// A connection is replaced only after this long without a message.
     static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// A new one has more time, since opening takes several round trips.
-    private static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final Endpoint to;
     private final Supplier<ManagedChannel> opener;
     private final NetworkLoop loop;
+    private final long openingNanos;
     private @Nullable ManagedChannel channel;
     private volatile long heardNanos;
     private boolean closed;
@@ -48,7 +46,9 @@ public final class Connection {
         void close();
     }
 
-    Connection(Endpoint to, Supplier<ManagedChannel> opener, NetworkLoop loop) {
+    /// @param opening the extra time that a new connection has before it can be replaced
+    Connection(Endpoint to, Supplier<ManagedChannel> opener, NetworkLoop loop, Duration opening) {
+        this.openingNanos = opening.toNanos();
         this.to = to;
         this.opener = opener;
         this.loop = loop;
@@ -60,7 +60,7 @@ public final class Connection {
         synchronized (this) {
             if (channel == null) {
                 channel = opener.get();
-                heardNanos = System.nanoTime() + OPENING_NANOS;
+                heardNanos = System.nanoTime() + openingNanos;
             }
             now = channel;
             isClosed = closed;

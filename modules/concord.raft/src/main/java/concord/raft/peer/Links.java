@@ -153,10 +153,13 @@ public final class Links implements AutoCloseable {
     }
 
     private Link newLink(Endpoint to) {
-        Connection control = new Connection(to, () -> channel(to), loop);
+        // Opening takes several round trips. To begin a handshake again also costs both sides CPU
+        // time, which a starved member lacks.
+        Duration opening = Duration.ofSeconds(tls == null ? 2 : 5);
+        Connection control = new Connection(to, () -> channel(to), loop, opening);
         return new Link(
                 control,
-                new Connection(to, () -> channel(to), loop),
+                new Connection(to, () -> channel(to), loop, opening),
                 new Questions(control, loop, this::request));
     }
 

@@ -9,7 +9,10 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.pilot.Verdict.Standing;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +38,10 @@ public final class Enrolment {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// The pause while no leader is known, since each attempt then asks every address.
+    /// The pause while no leader is known, since each attempt then asks several members.
     private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final int STRANGERS = 2;
 
     private final Peer self;
     private final ClusterView view;
@@ -150,14 +155,18 @@ public final class Enrolment {
         return found.join();
     }
 
-    /// The leader if one is known, and otherwise every address.
+    /// The leader if one is known, and otherwise the voters and some others, which may know it.
     private Set<Endpoint> places() {
         Set<Endpoint> places = new HashSet<>();
         Optional.ofNullable(leader).ifPresent(places::add);
         view.otherLeader().map(Peer::address).ifPresent(places::add);
         if (places.isEmpty()) {
-            places.addAll(discovery.endpoints());
-            view.others().forEach(it -> places.add(it.address()));
+            view.otherVoters().forEach(it -> places.add(it.address()));
+            List<Endpoint> rest = new ArrayList<>(discovery.endpoints());
+            view.others().forEach(it -> rest.add(it.address()));
+            rest.removeIf(it -> places.contains(it) || it.equals(self.address()));
+            Collections.shuffle(rest);
+            rest.stream().limit(STRANGERS).forEach(places::add);
         }
         places.remove(self.address());
         return places;
