@@ -30,7 +30,7 @@ final class ShopDeployment implements AutoCloseable {
     private final Path hosts;
     private final int port = FreePorts.find(1).getFirst();
     private final SequencedMap<Shop, String> addresses = new LinkedHashMap<>();
-    private final StringBuffer logs = new StringBuffer();
+    private final StringBuilder logs = new StringBuilder();
     private int started;
 
     ShopDeployment(Path project) {
