@@ -28,7 +28,9 @@ class LauncherIT {
         script(bin.resolve("java"), "echo \"$@\"");
         script(bin.resolve("nproc"), "echo " + cores);
         Files.writeString(image.resolve("three.yaml"), "cluster:\n  members: [a@h:1, b@h:2]\n");
-        Files.writeString(image.resolve("auto.yaml"), "cluster:\n  autopilot: true  # on\n  discovery: dns\n");
+        Files.writeString(
+                image.resolve("auto.yaml"),
+                "cluster:\n  autopilot: true  # on\n  discovery: dns\n");
         Files.writeString(image.resolve("one.yaml"), "# cluster.members: a@h:1\nhttp.port: 1\n");
         Map<String, String> environment = new HashMap<>();
         environment.put("PATH", bin + ":" + System.getenv("PATH"));
