@@ -79,6 +79,12 @@ public final class Main {
                 plan.autopilot().isPresent()
                         ? Life.settings(plan.autopilot().get())
                         : List.of("--limits-operation-timeout=2s", "--snapshot-log-bytes=1MiB");
+        // Without syncs, an election would lose the vote, and no member would open to be read.
+        Stream<String> calm =
+                plan.sabotage() == Sabotage.NO_FSYNC
+                        ? Stream.of("--raft-election-timeout=3s")
+                        : Stream.empty();
+        Stream<String> planted = Stream.concat(calm, Stream.of("--agent-broken=" + broken));
         return new World.Config(
                 plan.members(),
                 plan.autopilot().isPresent(),
@@ -87,7 +93,7 @@ public final class Main {
                 here.resolve("target/agent/concord-reliability-agent.jar"),
                 here.resolve("src/main/c/faults.c"),
                 plan.directory(),
-                Stream.concat(settings.stream(), Stream.of("--agent-broken=" + broken)).toList());
+                Stream.concat(settings.stream(), planted).toList());
     }
 
     private static void rebuildFirstMember(World world, Plan plan, Report report) {
