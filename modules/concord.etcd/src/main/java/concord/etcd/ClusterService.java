@@ -5,8 +5,7 @@ import concord.core.Cluster;
 import concord.core.Consistency;
 import concord.core.Member;
 import concord.core.Role;
-import concord.core.Setting;
-import concord.core.Settings;
+import concord.core.spi.LinkedSettings;
 import concord.etcd.pb.Empty;
 import concord.etcd.pb.MemberAddRequest;
 import concord.etcd.pb.MemberId;
@@ -22,7 +21,7 @@ final class ClusterService {
 
     private final Node node;
     private final Announcer announcer;
-    private final List<Setting<?>> settings = Settings.known();
+    private final LinkedSettings settings;
 
     /// Clients ask for the list to find another member, so it is also served without a leader.
     private volatile List<Member> lastKnown = List.of();
@@ -30,6 +29,7 @@ final class ClusterService {
     ClusterService(Node node, Announcer announcer) {
         this.node = node;
         this.announcer = announcer;
+        this.settings = new LinkedSettings(node.concord().settings());
     }
 
     void addTo(RpcTable table) {
@@ -96,11 +96,7 @@ final class ClusterService {
 
     /// Empty if the Raft engine is not linked.
     private String setting(String name) {
-        return settings.stream()
-                .filter(it -> it.name().equals(name))
-                .map(it -> node.concord().settings().get(it).toString())
-                .findFirst()
-                .orElse("");
+        return settings.get(name, Object.class).map(Object::toString).orElse("");
     }
 
     private Member find(Client client, long id, EtcdError missing) {

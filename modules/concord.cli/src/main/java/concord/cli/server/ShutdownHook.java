@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.INFO;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
 import concord.core.Settings;
+import concord.core.spi.LinkedSettings;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,10 +36,9 @@ final class ShutdownHook {
     /// The time limit for stopping a member with these settings.
     static Duration limit(Settings settings) {
         boolean leaves =
-                Settings.known().stream()
-                        .anyMatch(it ->
-                                it.name().equals("cluster.leave-on-stop")
-                                        && settings.get(it).equals(true));
+                new LinkedSettings(settings)
+                        .get("cluster.leave-on-stop", Boolean.class)
+                        .orElse(false);
         return leaves ? LIMIT.plus(LEAVE_LIMIT) : LIMIT;
     }
 

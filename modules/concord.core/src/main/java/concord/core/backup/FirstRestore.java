@@ -8,6 +8,7 @@ import concord.core.Settings;
 import concord.core.command.Codec;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
+import concord.core.spi.LinkedSettings;
 import concord.core.store.Calls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class FirstRestore {
     private final System.Logger log;
     private final String cluster;
     private final Path directory;
+    private final Duration openTimeout;
     private final long begunNanos = System.nanoTime();
     private long saidNanos = begunNanos;
 
@@ -64,6 +66,10 @@ public final class FirstRestore {
         this.log = log;
         this.cluster = settings.get(Settings.CLUSTER_NAME);
         this.directory = settings.backupDirectory();
+        this.openTimeout =
+                new LinkedSettings(settings)
+                        .get(OPEN_TIMEOUT, Duration.class)
+                        .orElse(Duration.ZERO);
     }
 
     /// Returns once the store has a revision.
@@ -192,11 +198,6 @@ public final class FirstRestore {
     }
 
     private boolean isLate(Duration waited) {
-        return Settings.known().stream()
-                .filter(it -> it.name().equals(OPEN_TIMEOUT))
-                .anyMatch(it ->
-                        settings.get(it) instanceof Duration limit
-                                && !limit.isZero()
-                                && waited.compareTo(limit) > 0);
+        return !openTimeout.isZero() && waited.compareTo(openTimeout) > 0;
     }
 }

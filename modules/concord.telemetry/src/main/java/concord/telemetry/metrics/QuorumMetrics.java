@@ -2,6 +2,7 @@ package concord.telemetry.metrics;
 
 import concord.core.Quorum;
 import concord.core.Settings;
+import concord.core.spi.LinkedSettings;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.util.List;
 
@@ -41,11 +42,7 @@ final class QuorumMetrics {
 
     /// The setting belongs to the engine, on which this module does not depend.
     private static int target(Settings settings) {
-        return Settings.known().stream()
-                .filter(it -> it.name().equals("cluster.voters"))
-                .map(it -> (Integer) settings.get(it))
-                .findFirst()
-                .orElseThrow();
+        return new LinkedSettings(settings).get("cluster.voters", Integer.class).orElseThrow();
     }
 
     private static MetricFamilySamples gauge(String name, String help, long value) {
