@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +69,18 @@ record Roster(
 
     /// The view of the member that has this roster.
     Quorum quorum(Predicate<String> isMissing, boolean autopilot, List<Quorum.Decision> decisions) {
-        Lineup now = configuration == null ? null : Lineup.of(configuration);
         return new Quorum(
-                now == null ? List.of() : Lineup.names(now.voters()),
-                now == null ? List.of() : Lineup.names(now.learners()),
+                current(RaftPeerRole.FOLLOWER),
+                current(RaftPeerRole.LISTENER),
                 names.stream().filter(isMissing).toList(),
                 autopilot,
                 decisions);
+    }
+
+    private List<String> current(RaftPeerRole role) {
+        return configuration == null
+                ? List.of()
+                : Lineup.names(configuration.getCurrentPeers(role));
     }
 
     List<ReadBarrier.Electorate> electorates() {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
 /// Runs a cluster under faults and reports.
@@ -76,15 +75,18 @@ public final class Main {
                     case NONE, NO_FSYNC, EARLY_VOTE -> "none";
                 };
         List<String> settings =
-                plan.autopilot().isPresent()
-                        ? Life.settings(plan.autopilot().get())
-                        : List.of("--limits-operation-timeout=2s", "--snapshot-log-bytes=1MiB");
-        // Without syncs, an election would lose the vote, and no member would open to be read.
-        Stream<String> calm =
-                plan.sabotage() == Sabotage.NO_FSYNC
-                        ? Stream.of("--raft-election-timeout=3s")
-                        : Stream.empty();
-        Stream<String> planted = Stream.concat(calm, Stream.of("--agent-broken=" + broken));
+                new ArrayList<>(
+                        plan.autopilot()
+                                .map(Life::settings)
+                                .orElse(
+                                        List.of(
+                                                "--limits-operation-timeout=2s",
+                                                "--snapshot-log-bytes=1MiB")));
+        if (plan.sabotage() == Sabotage.NO_FSYNC) {
+            // Without syncs, an election would lose the vote, and no member would open to be read.
+            settings.add("--raft-election-timeout=3s");
+        }
+        settings.add("--agent-broken=" + broken);
         return new World.Config(
                 plan.members(),
                 plan.autopilot().isPresent(),
@@ -93,7 +95,7 @@ public final class Main {
                 here.resolve("target/agent/concord-reliability-agent.jar"),
                 here.resolve("src/main/c/faults.c"),
                 plan.directory(),
-                Stream.concat(settings.stream(), planted).toList());
+                List.copyOf(settings));
     }
 
     private static void rebuildFirstMember(World world, Plan plan, Report report) {

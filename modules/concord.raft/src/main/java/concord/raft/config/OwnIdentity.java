@@ -42,7 +42,7 @@ public final class OwnIdentity {
         Settings.Builder settings = given.toBuilder().set(Settings.NODE_ID, id);
 
         Optional<MemberList> seeds = NetworkSettings.members(given);
-        if (!given.isSet(RaftSettings.HOST) && !seeds.filter(OwnIdentity::isLocal).isPresent()) {
+        if (!given.isSet(RaftSettings.HOST) && seeds.filter(OwnIdentity::isLocal).isEmpty()) {
             settings.set(RaftSettings.HOST, ownAddress(given).host());
         }
         if (given.get(RaftSettings.ADVERTISE).isEmpty()) {
@@ -62,11 +62,8 @@ public final class OwnIdentity {
     }
 
     private static String host() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return System.getenv().getOrDefault("HOSTNAME", "");
-        }
+        return named().map(InetAddress::getHostName)
+                .orElseGet(() -> System.getenv().getOrDefault("HOSTNAME", ""));
     }
 
     private static boolean isLocal(MemberList seeds) {

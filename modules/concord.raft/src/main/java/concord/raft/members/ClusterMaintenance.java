@@ -256,8 +256,11 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                     boolean isMember = view.heard(peer, told);
                     if (isMember) {
                         reports.put(peer.id(), told.report(sent, Instant.now()));
-                        var unused =
-                                told.autopilot() ? manual.remove(peer.id()) : manual.add(peer.id());
+                        if (told.autopilot()) {
+                            manual.remove(peer.id());
+                        } else {
+                            manual.add(peer.id());
+                        }
                     }
                     return isMember;
                 });

@@ -149,10 +149,13 @@ public final class Autopilot {
         hasNews = true;
     }
 
-    private List<Peer> applicants(List<String> members) {
+    private List<Peer> applicants(Lineup lineup) {
         return wishes.values().stream()
-                .filter(it -> !it.isLeaving && !members.contains(it.peer.id()))
+                .filter(it -> !it.isLeaving)
                 .map(Wish::peer)
+                .filter(it ->
+                        lineup.find(it.id()).isEmpty()
+                                && !lineup.note().removed().contains(it.id()))
                 .toList();
     }
 
@@ -198,10 +201,7 @@ public final class Autopilot {
         silentSince.keySet().retainAll(members);
         unreadySince.keySet().retainAll(members);
         List<Seat> seats = members.stream().map(id -> seat(id, voters.contains(id), now)).toList();
-        List<Peer> applicants =
-                applicants(members).stream()
-                        .filter(it -> !before.note().removed().contains(it.id()))
-                        .toList();
+        List<Peer> applicants = applicants(before);
         Planner.plan(node, seats, applicants.stream().map(Peer::id).toList(), target)
                 .ifPresent(step -> {
                     isBusy = true;

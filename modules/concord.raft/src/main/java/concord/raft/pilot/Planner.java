@@ -131,14 +131,14 @@ final class Planner {
         if (learners.contains(seat)) {
             return Optional.empty();
         }
+        if (seat.isLeaving) {
+            return Optional.of(seat.id + " leaves");
+        }
         boolean isDown = seat.health.compareTo(Health.DOWN) >= 0;
         return Optional.of(
                 seat.id
-                        + (seat.isLeaving
-                                ? " leaves"
-                                : isDown
-                                        ? " is dropped, as it does not answer"
-                                        : " is dropped, as there are enough voters"));
+                        + " is dropped, as "
+                        + (isDown ? "it does not answer" : "there are enough voters"));
     }
 
     private static List<Seat> where(List<Seat> seats, Predicate<Seat> test) {
