@@ -120,7 +120,7 @@ public final class Client implements AutoCloseable {
         return access.status();
     }
 
-    /// Returns who votes and how many voters may still fail, as seen by the member that the client
+    /// Returns the voters and the failure tolerance, as seen by the member that the client
     /// currently uses. It needs no leader, and is empty if the server runs 0.1.0 or older.
     public Optional<Quorum> quorum() {
         return Members.quorum(remote.status());

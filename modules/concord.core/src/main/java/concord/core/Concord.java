@@ -321,7 +321,7 @@ public final class Concord implements AutoCloseable {
         return member.peerReports();
     }
 
-    /// Who votes, and how many voters may still fail. No other member is contacted.
+    /// The voters and the failure tolerance. No other member is contacted.
     public Quorum quorum() {
         return member.quorum();
     }

@@ -3,8 +3,8 @@ package concord.core;
 import java.time.Instant;
 import java.util.List;
 
-/// One member's view of who votes, and of how many voters may still fail. It needs no leader, so it
-/// also describes a cluster that has lost its majority.
+/// One member's view of the voters and the failure tolerance. It needs no leader, so it also
+/// describes a cluster that has lost its majority.
 ///
 /// @param voters the names of the members that vote, sorted
 /// @param learners the names of the members that hold the data without a vote, sorted

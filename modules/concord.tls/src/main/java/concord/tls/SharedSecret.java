@@ -29,7 +29,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// The derivation is a format: members of different releases must agree on it.
 public final class SharedSecret {
 
-    /// Anyone who can connect gets a certificate, and can test guesses of the secret against it.
+    /// Any TLS client gets a certificate, which allows an offline dictionary attack on the secret.
     private static final int ITERATIONS = 100_000;
 
     /// Two tags must fit in a common name.

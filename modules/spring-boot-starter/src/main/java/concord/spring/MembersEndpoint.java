@@ -26,7 +26,7 @@ final class MembersEndpoint {
         this.view = view;
     }
 
-    /// Returns who votes and what the autopilot did, and the leader's list if there is a leader.
+    /// Returns the quorum, the autopilot's decisions and, if there is a leader, its member list.
     @ReadOperation
     public Map<String, Object> members() {
         Status status = view.status().get();

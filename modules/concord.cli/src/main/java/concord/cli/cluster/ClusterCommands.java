@@ -65,8 +65,8 @@ public final class ClusterCommands {
     private static CommandSpec status(Shell shell) {
         return Command.ofServer(shell, "status", "Prints the status of each endpoint.")
                 .note(
-                        "With the autopilot, or while a member is missing, it also prints who votes"
-                                + " and how many voters may still fail.")
+                        "With the autopilot, or while a member is missing, it also prints the voters"
+                                + " and the failure tolerance.")
                 .note("Fails if any endpoint is unreachable or not ready.")
                 .example("concord cluster status")
                 .example(

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Checks how many voters may still fail. It needs no leader.
+/// Checks the failure tolerance. It needs no leader.
 ///
 /// @param quorum one member's view
 record QuorumCheck(Quorum quorum) {

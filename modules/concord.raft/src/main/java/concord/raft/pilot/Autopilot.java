@@ -209,7 +209,7 @@ public final class Autopilot {
                 });
     }
 
-    /// A leaving leader waits a moment, to learn who else is leaving before it picks an heir.
+    /// A leaving leader waits a moment, so that its heir is not a member that also leaves.
     private Seat seat(String id, boolean votes, long now) {
         Wish wish = wishes.get(id);
         boolean isLeaving = wish != null && wish.isLeaving;

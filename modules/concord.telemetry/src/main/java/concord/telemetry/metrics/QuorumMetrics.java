@@ -6,7 +6,7 @@ import concord.core.spi.LinkedSettings;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.util.List;
 
-/// A member's view of who votes. Every member reports it, so it also shows a lost majority.
+/// A member's view of the quorum. Every member reports it, so it also shows a lost majority.
 final class QuorumMetrics {
 
     private QuorumMetrics() {}
