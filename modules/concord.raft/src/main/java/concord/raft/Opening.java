@@ -52,6 +52,8 @@ final class Opening {
         this.announcer = announcer;
     }
 
+    /// Waits a limited time for a leader.
+    ///
     /// @param stopped supplies the reason the member stopped, or null while it runs
     /// @return whether a leader serves this member
     boolean awaitLeader(Supplier<@Nullable String> stopped) {

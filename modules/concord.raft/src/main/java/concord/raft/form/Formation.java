@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 /// member that has vanished from discovery is not waited for.
 public final class Formation {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
     static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     private static final long PAUSE_MILLIS = 200;
 
