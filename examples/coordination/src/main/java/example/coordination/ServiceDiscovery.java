@@ -2,7 +2,7 @@ package example.coordination;
 
 import concord.core.Entry;
 import concord.core.Lease;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
@@ -38,7 +38,7 @@ final class ServiceDiscovery {
     private static Lease register(Store store, String service, String address, Duration ttl) {
         Lease lease = store.leases().grant(ttl);
         String key = "services/" + service + "/" + address;
-        store.put(Put.of(key, Value.of(address)).lease(lease.id()));
+        store.put(key, Value.of(address), Lifetime.lease(lease.id()));
         return lease;
     }
 

@@ -105,7 +105,7 @@ class AuditTest {
     void keysAreWrittenWhereTheyAreAllowed() {
         try (Concord concord = member(directory, "audit.keys", "true")) {
             concord.store().put("a \"quoted\\\n\u0001 k\u00e9y", Value.of(1));
-            concord.store().put(Put.of(Key.of(new byte[] {(byte) 0xff, 0}), Value.of(1)));
+            var _ = concord.store().put(Put.of(Key.of(new byte[] {(byte) 0xff, 0}), Value.of(1)));
             List<String> lines = asked(concord, "kv.put");
             assertTrue(
                     lines.getFirst()
@@ -126,7 +126,7 @@ class AuditTest {
             assertFalse(tokens.revoke(secret));
             concord.store().put("of/" + secret, Value.of(1));
             byte[] key = ("\u00ff" + secret).getBytes(StandardCharsets.ISO_8859_1);
-            concord.store().put(Put.of(Key.of(key), Value.of(1)));
+            var _ = concord.store().put(Put.of(Key.of(key), Value.of(1)));
             concord.store().indexes().drop(secret);
             concord.access().roles().drop(secret);
 
@@ -146,7 +146,7 @@ class AuditTest {
     void anOperationWithoutEffectIsRecordedToo() {
         try (Concord concord = member(directory)) {
             concord.store().put("k", Value.of(1));
-            concord.store().put(Put.of("k", Value.of(2)).when(Condition.ABSENT));
+            var _ = concord.store().put(Put.of("k", Value.of(2)).when(Condition.ABSENT));
             assertThrows(
                     ConcordException.class,
                     () -> concord.store().put("k", Value.raw(new byte[(16 << 20) + 1])));

@@ -67,7 +67,9 @@ class CutListsTest {
         concord = Concord.inMemory();
         concord.store().indexes().create(Index.of("by n", "/n"));
         for (int i = 0; i < KEYS; i += 100) {
-            concord.store().bulk(IntStream.range(i, i + 100).mapToObj(CutListsTest::put).toList());
+            var _ =
+                    concord.store()
+                            .bulk(IntStream.range(i, i + 100).mapToObj(CutListsTest::put).toList());
         }
         proxies = TwoProxies.to(concord);
         client = proxies.client();
@@ -92,11 +94,14 @@ class CutListsTest {
     /// Writes before, at and after every position that a list may have reached.
     private void write(int round) {
         Store local = concord.store();
-        local.bulk(
-                IntStream.range(0, 30)
-                        .<Operation>mapToObj(
-                                i -> Put.of("k/%04d+%d".formatted(i * 100, round), Value.of(round)))
-                        .toList());
+        var _ =
+                local.bulk(
+                        IntStream.range(0, 30)
+                                .<Operation>mapToObj(i ->
+                                        Put.of(
+                                                "k/%04d+%d".formatted(i * 100, round),
+                                                Value.of(round)))
+                                .toList());
         local.delete("k/%04d".formatted(KEYS / 2 + round));
         local.put("k/%04d".formatted(KEYS / 3 + round), Value.of(round));
     }

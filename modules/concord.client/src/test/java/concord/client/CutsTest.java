@@ -131,7 +131,7 @@ class CutsTest {
                     CompletableFuture.runAsync(() -> {
                         Store local = concord.store();
                         for (int round = 0; round < rounds; round++) {
-                            local.bulk(large(round));
+                            var _ = local.bulk(large(round));
                             local.put("other", Value.of(round));
                             local.put("key", Value.of(round));
                         }
@@ -250,7 +250,7 @@ class CutsTest {
         int rounds = 150;
         try (Watcher watcher = client.store().watch(Watch.prefix("k"))) {
             for (int round = 0; round < rounds; round++) {
-                concord.store().bulk(large(round));
+                var _ = concord.store().bulk(large(round));
             }
             long before = -1;
             while (before != proxies.one().answeredBytes()) {
@@ -282,7 +282,7 @@ class CutsTest {
     void aListIsCompleteOrRestarted() {
         Store store = client.store();
         for (int i = 0; i < 10; i++) {
-            concord.store().bulk(large(i));
+            var _ = concord.store().bulk(large(i));
         }
         AtomicBoolean over = new AtomicBoolean();
         var cuts = cutting(Duration.ofMillis(20), over);

@@ -137,11 +137,12 @@ class FailoverTest {
                 expected.add("k/%04d".formatted(i));
             }
             for (int i = 0; i < 1_000; i += 100) {
-                leader.store()
-                        .bulk(
-                                expected.subList(i, i + 100).stream()
-                                        .map(key -> Put.of(key, value))
-                                        .toList());
+                var _ =
+                        leader.store()
+                                .bulk(
+                                        expected.subList(i, i + 100).stream()
+                                                .map(key -> Put.of(key, value))
+                                                .toList());
             }
             try (Client client = Client.builder(addresses).timeout(PATIENCE).connect();
                     Stream<Entry> stream =

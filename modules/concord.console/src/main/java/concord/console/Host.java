@@ -2,7 +2,6 @@ package concord.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Settings;
-import concord.core.spi.LinkedSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,6 @@ package concord.console;
 import concord.core.Setting;
 import concord.core.Settings;
 import concord.core.spi.ConsoleProvider;
-import concord.core.spi.LinkedSettings;
 import concord.core.spi.Observer;
 import concord.core.spi.ObserverProvider;
 import concord.core.spi.Typed;

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 public interface AsyncStore {
 
     /// Sets a key.
+    @CheckReturnValue
     CompletableFuture<Written> put(Put request);
 
     /// Sets `key` to `value`.
@@ -36,6 +37,7 @@ public interface AsyncStore {
     }
 
     /// Removes a key.
+    @CheckReturnValue
     CompletableFuture<Deleted> delete(Delete request);
 
     /// Removes `key`.
@@ -52,11 +54,13 @@ public interface AsyncStore {
     CompletableFuture<Touched> touch(Touch request);
 
     /// Executes any write of one key: a [Put], a [Delete] or a [Touch].
+    @CheckReturnValue
     @SuppressWarnings("unchecked") // a mutation names the type of its result
     default <R extends Mutation.Effect> CompletableFuture<R> apply(Mutation<R> mutation) {
         return txn(Txn.of(mutation)).thenApply(result -> (R) result.results().getFirst());
     }
 
     /// Executes a transaction.
+    @CheckReturnValue
     CompletableFuture<TxnResult> txn(Txn txn);
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// A view of a store that reads and writes objects with a custom codec, such as the application's
 /// own mapper.
@@ -42,6 +43,16 @@ public final class ObjectStore {
     /// @throws ConcordException.InvalidRequest if the value does not match the type
     public <T> Optional<T> get(String key, TypeReference<T> type) {
         return store.get(key).map(entry -> object(entry.value(), type));
+    }
+
+    /// Like [Store#getVersioned], with this codec.
+    public <T> Optional<Versioned<T>> getVersioned(String key, Class<T> type) {
+        return map("", type).getVersioned(key);
+    }
+
+    /// Like [Store#update], with this codec.
+    public <T> T update(String key, Class<T> type, Function<Optional<T>, T> change) {
+        return map("", type).update(key, change);
     }
 
     /// Returns a map view of the entries under a prefix.

@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 
 /// A map view of the entries under a prefix. An entry's name is its key without the prefix.
 ///
-/// Nothing is cached: each call is one store operation, with the store's durability and
-/// consistency.
+/// Nothing is cached: each call goes to the store, with the store's durability and consistency.
 ///
 /// @param <T> the value type; a record's package must be open to `com.fasterxml.jackson.databind`
 public final class PrefixMap<T> {
@@ -33,6 +32,42 @@ public final class PrefixMap<T> {
         return store.get(prefix + name).map(entry -> read.apply(entry.value()));
     }
 
+    /// Like [#get], with the revision that last wrote the object.
+    public Optional<Versioned<T>> getVersioned(String name) {
+        return store.get(prefix + name)
+                .map(entry -> new Versioned<>(read.apply(entry.value()), entry.modRevision()));
+    }
+
+    /// Atomically replaces the object under a name, and keeps its TTL or lease.
+    ///
+    /// The function runs in this process, and again whenever another write came between, so it must
+    /// have no side effects. If it throws, nothing is written. As with any write, the update may
+    /// have taken effect after a [ConcordException.Timeout].
+    ///
+    /// @param change receives the current object, or empty if absent, and returns the new one
+    /// @return the new object
+    /// @throws ConcordException.InvalidRequest if the current value does not match the type
+    public T update(String name, Function<Optional<T>, T> change) {
+        Key key = Key.of(prefix + name);
+        Optional<Entry> current = store.get(key);
+        while (true) {
+            T object = change.apply(current.map(entry -> read.apply(entry.value())));
+            TxnResult result =
+                    store.txn(replacing(key, current, write.apply(object)).otherwise(Get.of(key)));
+            if (result.succeeded()) {
+                return object;
+            }
+            current = ((Got) result.results().getFirst()).entry();
+        }
+    }
+
+    private static Txn replacing(Key key, Optional<Entry> seen, Value value) {
+        return seen.isEmpty()
+                ? Txn.when(key, Condition.ABSENT).then(Put.of(key, value))
+                : Txn.when(key, Condition.modRevision(seen.get().modRevision()))
+                        .then(new Amend(key, Optional.of(value), Optional.empty(), false));
+    }
+
     /// Stores an object under a name.
     public void put(String name, T object) {
         store.put(prefix + name, write.apply(object));
@@ -40,12 +75,13 @@ public final class PrefixMap<T> {
 
     /// Stores an object under a name, with a TTL.
     public void put(String name, T object, Duration ttl) {
-        store.put(Put.of(prefix + name, write.apply(object)).ttl(ttl));
+        store.put(prefix + name, write.apply(object), Lifetime.ttl(ttl));
     }
 
     /// Stores an object unless the name is present.
     ///
     /// @return false if the name was present, in which case nothing changes
+    @CheckReturnValue
     public boolean putIfAbsent(String name, T object) {
         return store.put(Put.of(prefix + name, write.apply(object)).when(Condition.ABSENT)).done();
     }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The immutable, validated configuration of a member. Unset settings have their defaults.
 ///
-/// Only the settings of the core module are constants of this class. Linked engines, servers and
-/// observers define others, such as `raft.*`, `http.*` and `audit.*`. Set those by name with
-/// [#parse(Map)], and use [#toBuilder()] to combine both styles. [#known()] lists all settings.
+/// The constants of this class and of [ClusterSettings] are typed. Linked servers and observers
+/// define further settings, such as `http.*` and `audit.*`. Set those by name with [#parse(Map)],
+/// and use [#toBuilder()] to combine both styles. [#known()] lists all settings.
 public final class Settings {
 
     /// The behaviour of an asynchronous write when too many writes are pending.

@@ -2,11 +2,13 @@ package concord.core;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The key-value store. Calls block, on virtual and platform threads alike; use [#async()] for
@@ -20,6 +22,7 @@ public interface Store {
     /// Sets a key.
     ///
     /// @throws ConcordException.ValueTooLarge beyond `limits.value-max-bytes`
+    @CheckReturnValue
     Written put(Put request);
 
     /// Sets `key` to `value`.
@@ -39,11 +42,35 @@ public interface Store {
         return put(Put.of(key, Value.of(object)));
     }
 
+    /// Sets `key` to an object or a [Value], with a TTL or a lease.
+    ///
+    /// @throws ConcordException.InvalidRequest if Jackson cannot serialise it
+    default Written put(String key, Object object, Lifetime lifetime) {
+        return put(Put.of(key, Value.of(object)).lifetime(lifetime));
+    }
+
     /// Reads the value of `key` as an object, or returns empty if the key is absent.
     ///
     /// @throws ConcordException.InvalidRequest if the value does not fit the type
     default <T> Optional<T> get(String key, Class<T> type) {
         return get(key).map(entry -> entry.value().as(type));
+    }
+
+    /// Like [#get(String, Class)], with the revision that last wrote the key.
+    default <T> Optional<Versioned<T>> getVersioned(String key, Class<T> type) {
+        return map("", type).getVersioned(key);
+    }
+
+    /// Atomically replaces the object under `key`, and keeps the key's TTL or lease. See
+    /// [PrefixMap#update].
+    ///
+    /// ```java
+    /// store.update("visits", Long.class, old -> old.orElse(0L) + 1);
+    /// ```
+    ///
+    /// @return the new object
+    default <T> T update(String key, Class<T> type, Function<Optional<T>, T> change) {
+        return map("", type).update(key, change);
     }
 
     /// The entries below a prefix as a map of objects.
@@ -65,6 +92,7 @@ public interface Store {
     }
 
     /// Deletes a key. Deleting an absent key succeeds and changes nothing.
+    @CheckReturnValue
     Deleted delete(Delete request);
 
     /// Removes `key`.
@@ -86,6 +114,7 @@ public interface Store {
     }
 
     /// Executes any write of one key: a [Put], a [Delete] or a [Touch].
+    @CheckReturnValue
     @SuppressWarnings("unchecked") // a mutation names the type of its result
     default <R extends Mutation.Effect> R apply(Mutation<R> mutation) {
         return (R) txn(Txn.of(mutation)).results().getFirst();
@@ -96,6 +125,27 @@ public interface Store {
     /// @throws ConcordException.Compacted if the revision is compacted
     /// @throws ConcordException.InvalidRequest if the revision is in the future
     Optional<Entry> get(Key key, long revision);
+
+    /// The versions of `key`, newest first, back to its creation or to the end of the history. An
+    /// absent key has none. Each version costs one read.
+    ///
+    /// @param limit the maximum number of versions
+    default List<Entry> history(String key, int limit) {
+        List<Entry> versions = new ArrayList<>();
+        Optional<Entry> next = get(key);
+        try {
+            while (next.isPresent() && versions.size() < limit) {
+                Entry entry = next.get();
+                versions.add(entry);
+                boolean isLast =
+                        entry.modRevision() == entry.createRevision() || versions.size() == limit;
+                next = isLast ? Optional.empty() : get(entry.key(), entry.modRevision() - 1);
+            }
+        } catch (ConcordException.Compacted e) {
+            // the older versions are gone
+        }
+        return List.copyOf(versions);
+    }
 
     /// Reads several keys at one revision, in the given order. Absent keys are left out.
     ///
@@ -108,12 +158,14 @@ public interface Store {
     /// @throws ConcordException.BatchTooLarge beyond `batch.max`, or 64 MiB of results
     /// @throws ConcordException.ValueTooLarge if one value exceeds `limits.value-max-bytes`
     /// @throws ConcordException.InvalidRequest if the values exceed it together
+    @CheckReturnValue
     List<Result> bulk(List<? extends Operation> operations);
 
     /// Executes a transaction. Each branch has the size limits of [#bulk].
     ///
     /// @throws ConcordException.BatchTooLarge beyond `batch.max` compares or operations, or 64 MiB
     ///   of results
+    @CheckReturnValue
     TxnResult txn(Txn txn);
 
     /// Deletes all keys of a range at one revision.

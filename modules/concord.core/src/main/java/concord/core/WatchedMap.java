@@ -14,7 +14,8 @@ import java.util.function.Function;
 /// feature flags. Reads never contact the store and may be slightly stale; while no server is
 /// reachable, they return the last known state.
 ///
-/// An update that does not match the type is logged, and the previous object is retained.
+/// An update that does not match the type is logged, and the previous object is retained. The keys
+/// of a transaction arrive one by one; `concord.core.recipe.LiveConfig` applies them together.
 ///
 /// @param <T> the value type
 public final class WatchedMap<T> implements AutoCloseable {

@@ -151,7 +151,7 @@ class BoundedCommandsTest {
         assertInvalid("predicates", () -> Query.parse(query.toJson()));
 
         Condition large = new Condition.Where(Predicate.equal("", ids(0, 50_000)));
-        store.txn(Txn.when("a", large));
+        var _ = store.txn(Txn.when("a", large));
         assertInvalid(
                 "predicates",
                 () -> store.txn(Txn.when("a", large).otherwise(Txn.when("b", large))));

@@ -96,7 +96,10 @@ final class Candidates {
     private void leave(Key key, long joinedAt) {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            client.access().store().delete(Delete.of(key).when(Condition.modRevision(joinedAt)));
+            var unused =
+                    client.access()
+                            .store()
+                            .delete(Delete.of(key).when(Condition.modRevision(joinedAt)));
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

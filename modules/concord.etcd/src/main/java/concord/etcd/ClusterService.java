@@ -2,10 +2,11 @@ package concord.etcd;
 
 import com.google.protobuf.Message;
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.Consistency;
 import concord.core.Member;
 import concord.core.Role;
-import concord.core.spi.LinkedSettings;
+import concord.core.Settings;
 import concord.etcd.pb.Empty;
 import concord.etcd.pb.MemberAddRequest;
 import concord.etcd.pb.MemberId;
@@ -21,7 +22,7 @@ final class ClusterService {
 
     private final Node node;
     private final Announcer announcer;
-    private final LinkedSettings settings;
+    private final Settings settings;
 
     /// Clients ask for the list to find another member, so it is also served without a leader.
     private volatile List<Member> lastKnown = List.of();
@@ -29,7 +30,7 @@ final class ClusterService {
     ClusterService(Node node, Announcer announcer) {
         this.node = node;
         this.announcer = announcer;
-        this.settings = new LinkedSettings(node.concord().settings());
+        this.settings = node.concord().settings();
     }
 
     void addTo(RpcTable table) {
@@ -81,22 +82,20 @@ final class ClusterService {
     /// A standalone member shows the address that it would have in a cluster.
     private List<String> peerUrls(Member member) {
         boolean hasSecretTls =
-                setting("cluster.autopilot").equals("true") && !setting("cluster.secret").isEmpty();
-        String scheme =
-                hasSecretTls || !setting("raft.tls.cert").isEmpty() ? "https://" : "http://";
+                settings.get(ClusterSettings.AUTOPILOT)
+                        && !settings.get(ClusterSettings.SECRET).isEmpty();
+        boolean hasCertificate = !settings.get(ClusterSettings.TLS_CERT).toString().isEmpty();
+        String scheme = hasSecretTls || hasCertificate ? "https://" : "http://";
         return Stream.of(
                         member.address(),
-                        setting("raft.advertise"),
-                        setting("raft.host") + ":" + setting("raft.port"))
-                .filter(it -> it.length() > 1)
+                        settings.get(ClusterSettings.ADVERTISE),
+                        settings.get(ClusterSettings.HOST)
+                                + ":"
+                                + settings.get(ClusterSettings.PORT))
+                .filter(it -> !it.isEmpty())
                 .limit(1)
                 .map(it -> scheme + it)
                 .toList();
-    }
-
-    /// Empty if the Raft engine is not linked.
-    private String setting(String name) {
-        return settings.get(name, Object.class).map(Object::toString).orElse("");
     }
 
     private Member find(Client client, long id, EtcdError missing) {

@@ -10,7 +10,7 @@ import concord.core.BackupDownload;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Value;
 import concord.core.spi.Arrival;
 import concord.core.spi.TraceContext;
@@ -144,7 +144,7 @@ class AuthTest {
     void leasesMembersAndTheStatusNeedAUser() {
         etcd.call("lease/grant", "{'ID':1,'TTL':600}");
         assertEquals(600, etcd.stream("lease/keepalive", "{'ID':1}").next().path("TTL").asInt());
-        etcd.store.put(Put.of("of another user", Value.of(1)).lease(1));
+        etcd.store.put("of another user", Value.of(1), Lifetime.lease(1));
         assertEquals(DENIED, etcd.error("lease/keepalive", "{'ID':1}"));
         etcd.token = "";
         for (String path :

@@ -1,6 +1,7 @@
 package concord.raft;
 
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Quorum;
@@ -101,8 +102,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
             throws IOException {
         super(member.clock());
         this.settings = settings;
-        this.hasAutopilot = settings.get(RaftSettings.AUTOPILOT);
-        this.waiting = new Waiting(settings.get(RaftSettings.OPEN_TIMEOUT));
+        this.hasAutopilot = settings.get(ClusterSettings.AUTOPILOT);
+        this.waiting = new Waiting(settings.get(ClusterSettings.OPEN_TIMEOUT));
         this.member = member;
         this.directory = directory;
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
@@ -115,7 +116,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
         NetworkSettings network = NetworkSettings.of(settings);
         this.self = network.self();
         network.requireFreePort();
-        int expected = settings.get(RaftSettings.JOIN_ONLY) ? Formation.NEVER : network.expected();
+        int expected =
+                settings.get(ClusterSettings.JOIN_ONLY) ? Formation.NEVER : network.expected();
         GrpcTlsConfig tls = network.tls(surroundings);
         this.links =
                 new Links(
@@ -495,7 +497,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void handOver() {
-        if (!settings.get(RaftSettings.LEAVE_ON_STOP)) { // else the autopilot knows a better heir
+        if (!settings.get(
+                ClusterSettings.LEAVE_ON_STOP)) { // else the autopilot knows a better heir
             leadershipTransfer.leave();
         }
     }
@@ -503,7 +506,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void leave() {
         Enrolment own = enrolment;
-        if (own != null && settings.get(RaftSettings.LEAVE_ON_STOP)) {
+        if (own != null && settings.get(ClusterSettings.LEAVE_ON_STOP)) {
             own.leave(() -> !isMember() || lostMajority().isPresent());
         }
     }

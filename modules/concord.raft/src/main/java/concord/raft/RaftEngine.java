@@ -1,6 +1,7 @@
 package concord.raft;
 
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Quorum;
@@ -164,7 +165,7 @@ final class RaftEngine implements Engine, LogListener {
                         common,
                         this::stopBecause);
         this.mode =
-                NetworkSettings.isAlone(settings)
+                ClusterSettings.isStandalone(settings)
                         ? new SoloMode(settings, directory, components)
                         : new ClusterMode(settings, surroundings, directory, components);
         // Created last, because it stays registered with the JVM until it is closed.

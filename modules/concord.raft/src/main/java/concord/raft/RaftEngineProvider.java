@@ -1,5 +1,6 @@
 package concord.raft;
 
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
@@ -41,7 +42,7 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public Settings complete(Settings settings) {
         NetworkSettings.requireConsistent(settings);
-        if (!settings.get(RaftSettings.AUTOPILOT)) {
+        if (!settings.get(ClusterSettings.AUTOPILOT)) {
             return settings;
         }
         Path root = settings.get(Settings.DATA_DIR);

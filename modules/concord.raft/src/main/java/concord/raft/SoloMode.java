@@ -1,6 +1,7 @@
 package concord.raft;
 
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
@@ -8,7 +9,6 @@ import concord.core.Settings;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
 import concord.raft.apply.LogMachine;
-import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
 import concord.raft.disk.OfflineGroup;
@@ -64,13 +64,13 @@ final class SoloMode implements RaftMode {
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         String node = settings.get(Settings.NODE_ID);
         // The address is unused now, but other members may be added later.
-        this.self = new Peer(node, new Endpoint("127.0.0.1", settings.get(RaftSettings.PORT)));
+        this.self = new Peer(node, new Endpoint("127.0.0.1", settings.get(ClusterSettings.PORT)));
         this.directory = directory;
         Optional<ClusterId> known = directory.cluster();
         this.isNew = known.isEmpty();
         this.id = known.orElseGet(ClusterId::random);
         this.cluster = new SoloCluster(node, settings.get(Settings.CLUSTER_NAME), id.toString());
-        if (isNew && settings.get(RaftSettings.JOIN_ONLY)) {
+        if (isNew && settings.get(ClusterSettings.JOIN_ONLY)) {
             throw new ConcordException.OpenFailed(
                     "there is no data in "
                             + directory.root()

@@ -12,6 +12,7 @@ import concord.core.Entry;
 import concord.core.Index;
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Range;
 import concord.core.Restored;
@@ -77,8 +78,8 @@ class BackupClusterTest {
             token = leader.access().tokens().create("test", List.of("own"));
             store.indexes().create(Index.of("by n", "/n"));
             lease = store.leases().grant(Duration.ofHours(1));
-            store.put(Put.of("leased", Value.of(1)).lease(lease.id()));
-            store.put(Put.of("ttl", Value.of(1)).ttl(Duration.ofHours(2)));
+            store.put("leased", Value.of(1), Lifetime.lease(lease.id()));
+            store.put("ttl", Value.of(1), Lifetime.ttl(Duration.ofHours(2)));
             for (int i = 0; i < 500; i++) {
                 store.put("k/" + i, Value.json("{\"n\":" + i % 7 + "}"));
             }
@@ -140,10 +141,15 @@ class BackupClusterTest {
                     CompletableFuture.runAsync(
                             () -> {
                                 for (int n = 0; !stopped.get(); n++) {
-                                    store.txn(
-                                            Txn.of(
-                                                    Put.of("pair/" + id + "/a", Value.of(n)),
-                                                    Put.of("pair/" + id + "/b", Value.of(n))));
+                                    var _ =
+                                            store.txn(
+                                                    Txn.of(
+                                                            Put.of(
+                                                                    "pair/" + id + "/a",
+                                                                    Value.of(n)),
+                                                            Put.of(
+                                                                    "pair/" + id + "/b",
+                                                                    Value.of(n))));
                                 }
                             },
                             task -> Thread.ofVirtual().start(task)));

@@ -7,7 +7,7 @@ import concord.core.Concord;
 import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Lease;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Store;
 import concord.core.Value;
 import concord.testkit.TestCluster;
@@ -37,7 +37,7 @@ class ClusterClocksTest {
                 String leader = ClusterFaultsTest.id(cluster.awaitLeader());
                 Store store = cluster.member("n2").store();
                 long start = System.nanoTime();
-                store.put(Put.of("mortal", Value.of(1)).ttl(LIFE));
+                store.put("mortal", Value.of(1), Lifetime.ttl(LIFE));
                 Lease lease = store.leases().grant(LIFE);
                 if (!leader.equals(next)) {
                     cluster.awaitLeader().cluster().transfer(next);
@@ -105,7 +105,7 @@ class ClusterClocksTest {
     }
 
     private static Entry written(Concord member) {
-        member.store().put(Put.of("key", Value.of(1)).ttl(Duration.ofDays(1)));
+        member.store().put("key", Value.of(1), Lifetime.ttl(Duration.ofDays(1)));
         Entry entry = member.store().get("key").orElseThrow();
         assertEquals(Value.of(1), entry.value());
         return entry;

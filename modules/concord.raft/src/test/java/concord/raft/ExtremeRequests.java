@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Generates requests whose every measure is small, at its limit, or beyond it.
+@SuppressWarnings("CheckReturnValue") // any outcome will do
 final class ExtremeRequests {
 
     static final int VALUE_MAX_BYTES = 2 << 20;
@@ -172,7 +173,7 @@ final class ExtremeRequests {
 
     private void put() {
         Put put = Put.of(key(), value(VALUE_MAX_BYTES)).compression(pick(Compression.values()));
-        store.put(random.nextBoolean() ? put : put.when(condition()));
+        var _ = store.put(random.nextBoolean() ? put : put.when(condition()));
     }
 
     private Operation operation() {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.ConcordException;
-import concord.raft.config.RaftSettings;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class JoinOnlyTest {
 
     @Test
     void aStandaloneMemberOpensOnlyWithData() {
-        Durable joining = new Durable(directory).with(RaftSettings.JOIN_ONLY, true);
+        Durable joining = new Durable(directory).with(ClusterSettings.JOIN_ONLY, true);
         String why = assertThrows(ConcordException.OpenFailed.class, joining::open).toString();
         assertTrue(why.contains("no cluster to join"), why);
         new Durable(directory).open().close();

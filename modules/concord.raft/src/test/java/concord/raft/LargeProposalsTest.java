@@ -64,7 +64,7 @@ class LargeProposalsTest {
             assertThrows(
                     ConcordException.ValueTooLarge.class,
                     () -> concord.store().put(unlessEqual(largest, room - over + 1)));
-            concord.store().put(unlessEqual(largest, room - over));
+            var _ = concord.store().put(unlessEqual(largest, room - over));
         }
         try (Concord concord = new Durable(directory).open()) {
             assertEquals(largest, concord.store().get(LONGEST_KEY).orElseThrow().value());

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.Value;
-import concord.raft.config.RaftSettings;
 import concord.testkit.FreePorts;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
@@ -100,7 +100,7 @@ class MovedMembersTest {
             String nowhere = "127.0.0.1:" + FreePorts.find(1).getFirst();
             Settings settings =
                     RecoverTest.settings(cluster, "n1", true).toBuilder()
-                            .set(RaftSettings.ADVERTISE, nowhere)
+                            .set(ClusterSettings.ADVERTISE, nowhere)
                             .build();
             String why =
                     String.valueOf(

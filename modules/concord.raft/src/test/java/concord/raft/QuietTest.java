@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
-import concord.raft.config.RaftSettings;
 import concord.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,7 +151,7 @@ class QuietTest {
                             withoutBackend(),
                             Member.class,
                             "" + cluster.directory("n3"),
-                            "" + third.get(RaftSettings.PORT),
+                            "" + third.get(ClusterSettings.PORT),
                             members,
                             leader);
             String all = String.join("\n", lines);

@@ -10,6 +10,7 @@ import concord.core.ConcordException;
 import concord.core.Index;
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Recovery;
 import concord.core.Settings;
@@ -48,7 +49,7 @@ class RecoverTest {
             Store store = cluster.awaitLeader().store();
             store.indexes().create(Index.of("number", "/n"));
             Lease lease = store.leases().grant(Duration.ofHours(1));
-            store.put(Put.of("leased", Value.of(1)).lease(lease.id()));
+            store.put("leased", Value.of(1), Lifetime.lease(lease.id()));
             long first = store.put("key", Value.of("first")).revision();
             store.put("key", Value.of("second"));
             store.put("document", Value.json("{\"n\":7}"));

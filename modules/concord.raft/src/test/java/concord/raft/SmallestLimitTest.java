@@ -58,8 +58,8 @@ class SmallestLimitTest {
             cluster.stop("n3");
             Store store = cluster.member("n1").store().timeout(Await.PATIENCE);
             Value large = Value.raw(new byte[10 << 20]);
-            store.put(Put.of("a", large).compression(Compression.NEVER));
-            store.put(Put.of("b", large).compression(Compression.NEVER));
+            var _ = store.put(Put.of("a", large).compression(Compression.NEVER));
+            var _ = store.put(Put.of("b", large).compression(Compression.NEVER));
 
             Concord follower = cluster.restart("n3");
 

@@ -110,7 +110,7 @@ class SoloModeTest {
             Store store = concord.store();
             for (int i = 0; i < 20; i++) {
                 store.async().put("a", ONE).join();
-                store.put(Put.of("a", ONE).when(Condition.value(ONE)));
+                var _ = store.put(Put.of("a", ONE).when(Condition.value(ONE)));
             }
             store.indexes().create(Index.of("n", "/n"));
             for (int i = 0; i < 20; i++) {

@@ -16,6 +16,7 @@ import concord.core.Get;
 import concord.core.Got;
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Lifetime;
 import concord.core.Outcome;
 import concord.core.Page;
 import concord.core.Put;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 
 /// Contract tests for the coordination features of a [concord.core.Store]: lifetimes, conditions,
 /// transactions, ranges, history and watches.
+@SuppressWarnings("CheckReturnValue") // the tests read the store or expect an exception
 public abstract class CoordinationContract extends QueryContract {
 
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -58,7 +60,7 @@ public abstract class CoordinationContract extends QueryContract {
     @Test
     void aKeyExpiresByItselfAndWatchersHearOfIt() {
         try (Watcher watcher = store().watch(Watch.key("key"))) {
-            store().put(Put.of("key", Value.of(1)).ttl(SHORT));
+            store().put("key", Value.of(1), Lifetime.ttl(SHORT));
             Entry entry = store().get("key").orElseThrow();
             assertTrue(entry.ttl(store().now()).orElseThrow().compareTo(SHORT) <= 0);
             assertEquals(Change.Type.PUT, next(watcher).type());
@@ -93,8 +95,8 @@ public abstract class CoordinationContract extends QueryContract {
     @Test
     void aLeaseTakesItsKeysWithItAtOneRevision() {
         Lease lease = store().leases().grant(LONG);
-        store().put(Put.of("a", Value.of(1)).lease(lease.id()));
-        store().put(Put.of("b", Value.of(2)).lease(lease.id()));
+        store().put("a", Value.of(1), Lifetime.lease(lease.id()));
+        store().put("b", Value.of(2), Lifetime.lease(lease.id()));
         assertEquals(OptionalLong.of(lease.id()), store().get("a").orElseThrow().lease());
         assertEquals(List.of(Key.of("a"), Key.of("b")), store().leases().keys(lease.id()));
         assertEquals(List.of(lease), store().leases().list());
@@ -115,7 +117,7 @@ public abstract class CoordinationContract extends QueryContract {
     void aLeaseThatIsNotKeptAliveExpires() {
         Lease kept = store().leases().grant(LONG);
         Lease lease = store().leases().grant(SHORT);
-        store().put(Put.of("key", Value.of(1)).lease(lease.id()));
+        store().put("key", Value.of(1), Lifetime.lease(lease.id()));
         try (Watcher watcher =
                 store().watch(Watch.all().only(Change.Type.EXPIRE).from(lease.id()))) {
             assertEquals(Key.of("key"), next(watcher).key());

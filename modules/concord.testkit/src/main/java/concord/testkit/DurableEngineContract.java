@@ -7,6 +7,7 @@ import concord.core.Change;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Lease;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Status;
@@ -58,8 +59,8 @@ public abstract class DurableEngineContract extends EngineContract {
     @Test
     void openedAgainLifetimesLeasesAndHistoryGoOn() {
         Lease lease = store().leases().grant(Duration.ofHours(1));
-        store().put(Put.of("leased", Value.of(1)).lease(lease.id()));
-        store().put(Put.of("mortal", Value.of(1)).ttl(Duration.ofSeconds(2)));
+        store().put("leased", Value.of(1), Lifetime.lease(lease.id()));
+        store().put("mortal", Value.of(1), Lifetime.ttl(Duration.ofSeconds(2)));
         Optional<Entry> mortal = store().get("mortal");
         Txn once = Txn.of(Put.of("once", Value.of(1))).once("request");
         TxnResult answer = store().txn(once);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Contract tests for the queries and indexes of a [concord.core.Store].
+@SuppressWarnings("CheckReturnValue") // the tests read the store or expect an exception
 public abstract class QueryContract extends StoreContract {
 
     private static final Predicate ADULTS =

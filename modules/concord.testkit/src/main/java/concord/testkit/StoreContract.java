@@ -45,6 +45,7 @@ import org.junit.jupiter.api.function.Executable;
 ///
 /// The store must use the default `limits.value-max-bytes`.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SuppressWarnings("CheckReturnValue") // the tests read the store or expect an exception
 public abstract class StoreContract {
 
     /// For subclasses.
@@ -184,7 +185,7 @@ public abstract class StoreContract {
         assertThrows(ConcordException.ConditionFailed.class, () -> store().leases().grant(-7, ttl));
         Amend amend = new Amend(Key.of("key"), Optional.of(Value.of(2)), Optional.empty(), false);
         assertThrows(ConcordException.NotFound.class, () -> store().apply(amend));
-        store().put(Put.of("key", Value.of(1)).lifetime(new Lifetime.Leased(-7)));
+        store().put("key", Value.of(1), new Lifetime.Leased(-7));
         store().apply(amend);
         assertEquals(Optional.of(2), store().get("key", Integer.class));
         assertEquals(List.of(Key.of("key")), store().leases().keys(-7));

@@ -134,12 +134,13 @@ class WatchRoutesTest {
 
     @Test
     void theEventsOfARevisionHaveDistinctIdsSoThatACutLosesNone() throws Exception {
-        store.txn(
-                Txn.of(
-                        Put.of("a", Value.of(1)),
-                        Put.of("b", Value.of(2)),
-                        Put.of("c", Value.of(3))));
-        store.delete(Delete.of("a"));
+        var _ =
+                store.txn(
+                        Txn.of(
+                                Put.of("a", Value.of(1)),
+                                Put.of("b", Value.of(2)),
+                                Put.of("c", Value.of(3))));
+        var _ = store.delete(Delete.of("a"));
         List<String> ids = new ArrayList<>();
         String last = "";
         for (int i = 0; i < 4; i++) {

@@ -111,7 +111,7 @@ final class EtcdImport {
                                 + FROM
                                 + " is a port of the target itself; give etcd's URL");
             }
-            call.store().txn(Txn.of(new DeleteRange(source.range(), false)));
+            var _ = call.store().txn(Txn.of(new DeleteRange(source.range(), false)));
         }
     }
 

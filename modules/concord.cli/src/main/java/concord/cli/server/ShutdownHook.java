@@ -4,8 +4,8 @@ import static java.lang.System.Logger.Level.INFO;
 
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
+import concord.core.ClusterSettings;
 import concord.core.Settings;
-import concord.core.spi.LinkedSettings;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,11 +35,7 @@ final class ShutdownHook {
 
     /// The time limit for stopping a member with these settings.
     static Duration limit(Settings settings) {
-        boolean leaves =
-                new LinkedSettings(settings)
-                        .get("cluster.leave-on-stop", Boolean.class)
-                        .orElse(false);
-        return leaves ? LIMIT.plus(LEAVE_LIMIT) : LIMIT;
+        return settings.get(ClusterSettings.LEAVE_ON_STOP) ? LIMIT.plus(LEAVE_LIMIT) : LIMIT;
     }
 
     static ShutdownHook stopping(Server server, Settings settings, Terminal terminal) {

@@ -110,12 +110,14 @@ class RangeCommandsTest {
         }
         for (int i = 0; i < 10; i++) {
             int round = i;
-            concord.member()
-                    .store()
-                    .bulk(
-                            puts.stream()
-                                    .map(put -> Put.of(put.key() + "/" + round, put.value()))
-                                    .toList());
+            var _ =
+                    concord.member()
+                            .store()
+                            .bulk(
+                                    puts.stream()
+                                            .map(put ->
+                                                    Put.of(put.key() + "/" + round, put.value()))
+                                            .toList());
         }
 
         assertEquals(5000, keys("list", "--prefix", "many/").size());

@@ -1,6 +1,7 @@
 package concord.core.backup;
 
 import concord.core.Backup;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
@@ -8,7 +9,6 @@ import concord.core.Settings;
 import concord.core.command.Codec;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
-import concord.core.spi.LinkedSettings;
 import concord.core.store.Calls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,9 +32,6 @@ public final class FirstRestore {
     private static final long PAUSE_MILLIS = 20;
     private static final int PAUSES_PER_ATTEMPT = 50;
     private static final long SAY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /// A setting of the engine, which may not be linked.
-    private static final String OPEN_TIMEOUT = "cluster.open-timeout";
 
     @FunctionalInterface
     private interface Attempt {
@@ -66,10 +63,7 @@ public final class FirstRestore {
         this.log = log;
         this.cluster = settings.get(Settings.CLUSTER_NAME);
         this.directory = settings.backupDirectory();
-        this.openTimeout =
-                new LinkedSettings(settings)
-                        .get(OPEN_TIMEOUT, Duration.class)
-                        .orElse(Duration.ZERO);
+        this.openTimeout = settings.get(ClusterSettings.OPEN_TIMEOUT);
     }
 
     /// Returns once the store has a revision.
@@ -190,7 +184,7 @@ public final class FirstRestore {
             throw new ConcordException.OpenFailed(String.valueOf(why.getMessage()), why);
         } else if (isEmpty() && isLate(Duration.ofNanos(now - begunNanos))) {
             throw new ConcordException.OpenFailed(
-                    "this member was not ready within " + OPEN_TIMEOUT + ". " + waiting, why);
+                    "this member was not ready within cluster.open-timeout. " + waiting, why);
         } else if (now - saidNanos > SAY_AGAIN_NANOS) {
             saidNanos = now;
             log.log(Level.INFO, waiting);

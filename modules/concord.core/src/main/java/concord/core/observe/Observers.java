@@ -1,5 +1,6 @@
 package concord.core.observe;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.audit.AuditTrail;
@@ -56,14 +57,8 @@ public final class Observers implements Observer {
     /// Whether the member has an operator: it is in a cluster, or it is the server, which declares
     /// `log.level`. Any other member is a detail of its application.
     private static boolean isOperated(Settings settings) {
-        return Settings.known().stream()
-                .anyMatch(setting ->
-                        switch (setting.name()) {
-                            case "log.level" -> true;
-                            case "cluster.members", "cluster.discovery" ->
-                                    !settings.get(setting).equals(setting.defaultValue());
-                            default -> false;
-                        });
+        return !ClusterSettings.isStandalone(settings)
+                || Settings.known().stream().anyMatch(it -> it.name().equals("log.level"));
     }
 
     /// Combines two observers. The second one's trace context wins, if it has one.

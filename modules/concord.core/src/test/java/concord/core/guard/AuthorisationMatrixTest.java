@@ -179,7 +179,9 @@ class AuthorisationMatrixTest {
             store.put(key, Value.json("{\"n\":1}"));
         }
         long lease = store.leases().grant(Duration.ofHours(1)).id();
-        where.keys().forEach(key -> store.put(Put.of(key, Value.json("{\"n\":1}")).lease(lease)));
+        for (Key key : where.keys()) {
+            var _ = store.put(Put.of(key, Value.json("{\"n\":1}")).lease(lease));
+        }
         return new Target(where.keys(), where.range(), where.query(), lease);
     }
 }

@@ -13,6 +13,7 @@ import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Get;
 import concord.core.Index;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Range;
 import concord.core.Settings;
@@ -141,7 +142,7 @@ class GuardTest {
         store.put("b/1", Value.of("value"));
         assertThrows(ConcordException.Forbidden.class, () -> store.get("b/1"));
         assertThrows(ConcordException.Forbidden.class, () -> store.put("a/1", Value.of("value")));
-        store.txn(Txn.of(Get.of("a/1"), Put.of("b/2", Value.of("value"))));
+        var _ = store.txn(Txn.of(Get.of("a/1"), Put.of("b/2", Value.of("value"))));
     }
 
     @Test
@@ -244,7 +245,7 @@ class GuardTest {
     @Test
     void aCallerCannotUseAnothersLease() {
         long lease = inside.store().leases().grant(Duration.ofHours(1)).id();
-        inside.store().put(Put.of("b/1", Value.of("value")).lease(lease));
+        inside.store().put("b/1", Value.of("value"), Lifetime.lease(lease));
         Store store =
                 concord.as(
                                 token(onA(Permission.READ, Permission.WRITE, Permission.DELETE))
@@ -263,7 +264,7 @@ class GuardTest {
         assertFalse(said.contains("b/1"), said);
 
         long own = store.leases().grant(Duration.ofHours(1)).id();
-        store.put(Put.of("a/1", Value.of("value")).lease(own));
+        store.put("a/1", Value.of("value"), Lifetime.lease(own));
         store.leases().keepAlive(own);
         store.leases().revoke(own);
         assertTrue(store.get("a/1").isEmpty());

@@ -40,6 +40,7 @@ import java.util.Set;
 /// @param scope the keys that the permissions must cover
 /// @param needs the permissions
 /// @param call runs the operation
+@SuppressWarnings("CheckReturnValue") // only a refusal matters
 record GuardedOperation(String name, Scope scope, Set<Permission> needs, Call call) {
 
     /// The keys that an operation's permissions must cover.

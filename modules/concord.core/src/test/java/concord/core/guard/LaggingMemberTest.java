@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @ParameterizedClass
 @ValueSource(ints = {5, StoreMachine.COMMAND_FORMAT})
+@SuppressWarnings("CheckReturnValue") // only a refusal matters
 class LaggingMemberTest {
 
     private static final Value ONE = Value.of(1);

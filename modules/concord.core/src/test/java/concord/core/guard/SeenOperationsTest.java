@@ -77,7 +77,9 @@ class SeenOperationsTest {
     private Target target() {
         List<Key> keys = List.of(Key.of("a/1"), Key.of("a/2"));
         long lease = concord.store().leases().grant(Duration.ofHours(1)).id();
-        keys.forEach(key -> concord.store().put(Put.of(key, Value.of(1)).lease(lease)));
+        for (Key key : keys) {
+            var _ = concord.store().put(Put.of(key, Value.of(1)).lease(lease));
+        }
         concord.store().indexes().create(Index.of("n", "/n"));
         return new Target(keys, Range.prefix("a/"), Query.withPrefix("a/"), lease);
     }

@@ -76,9 +76,9 @@ class OperationsTest {
             assertEquals("ok", last().end().result());
             assertEquals(1, last().end().revision());
             assertTrue(last().end().durationNanos() > 0);
-            store.put(Put.of("k", Value.of(2)).when(Condition.ABSENT));
+            var _ = store.put(Put.of("k", Value.of(2)).when(Condition.ABSENT));
             assertEquals("CONDITION_FAILED", last().end().result());
-            store.delete(Delete.of("k").when(Condition.version(9)));
+            var _ = store.delete(Delete.of("k").when(Condition.version(9)));
             assertEquals("CONDITION_FAILED", last().end().result());
             store.touch("absent", Duration.ofSeconds(1));
             assertEquals("NOT_FOUND", last().end().result());
@@ -108,15 +108,18 @@ class OperationsTest {
     @Test
     void aBatchReportsItsFirstKeySizeAndRevision() {
         try (Concord concord = open(recorder)) {
-            concord.store().bulk(List.of(Put.of("a", Value.of(1)), Put.of("b", Value.of(2))));
+            var _ =
+                    concord.store()
+                            .bulk(List.of(Put.of("a", Value.of(1)), Put.of("b", Value.of(2))));
             assertEquals(Optional.of(Key.of("a")), last().call().subject().key());
             assertEquals(2, last().call().subject().keys());
             assertEquals(1, last().end().revision());
-            concord.store()
-                    .bulk(
-                            List.of(
-                                    Put.of("a", Value.of(1)).when(Condition.ABSENT),
-                                    Put.of("c", Value.of(2))));
+            var _ =
+                    concord.store()
+                            .bulk(
+                                    List.of(
+                                            Put.of("a", Value.of(1)).when(Condition.ABSENT),
+                                            Put.of("c", Value.of(2))));
             assertEquals(2, last().end().revision());
         }
     }

@@ -1,5 +1,6 @@
 package concord.raft.config;
 
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.spi.MemberDiscovery;
@@ -36,27 +37,21 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long KEPT_LOG_MAX_BYTES = 64L << 20;
 
-    /// Whether the member is standalone and opens no port.
-    public static boolean isAlone(Settings settings) {
-        return settings.get(RaftSettings.MEMBERS).isEmpty()
-                && settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.STATIC;
-    }
-
     /// The minimum amount of log retained after a snapshot: none for a standalone member, and in a
     /// cluster a fraction of the snapshot threshold, for slightly lagging followers.
     public static long keptLogBytes(Settings settings) {
-        return isAlone(settings)
+        return ClusterSettings.isStandalone(settings)
                 ? 0
                 : Math.min(KEPT_LOG_MAX_BYTES, settings.get(RaftSettings.SNAPSHOT_LOG_BYTES) / 4);
     }
 
     /// Fails if the selected discovery needs a module that is missing, and warns of an unused one.
     public static void checkDiscovery(Settings settings, Surroundings surroundings) {
-        RaftSettings.DiscoveryKind kind = settings.get(RaftSettings.DISCOVERY);
-        if (kind == RaftSettings.DiscoveryKind.MULTICAST) {
+        ClusterSettings.Discovery kind = settings.get(ClusterSettings.DISCOVERY);
+        if (kind == ClusterSettings.Discovery.MULTICAST) {
             MulticastProvider.load();
         }
-        if (kind != RaftSettings.DiscoveryKind.CUSTOM && surroundings.discovery().isPresent()) {
+        if (kind != ClusterSettings.Discovery.CUSTOM && surroundings.discovery().isPresent()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The application's MemberDiscovery has no effect unless cluster.discovery is custom.");
@@ -67,11 +62,12 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         requireProtection(settings);
         String node = settings.get(Settings.NODE_ID);
         Optional<MemberList> members = members(settings);
-        String advertised = settings.get(RaftSettings.ADVERTISE);
+        String advertised = settings.get(ClusterSettings.ADVERTISE);
         Peer self =
                 !advertised.isEmpty()
-                        ? new Peer(node, Endpoint.parse(RaftSettings.ADVERTISE.name(), advertised))
-                        : members.isPresent() && !settings.get(RaftSettings.AUTOPILOT)
+                        ? new Peer(
+                                node, Endpoint.parse(ClusterSettings.ADVERTISE.name(), advertised))
+                        : members.isPresent() && !settings.get(ClusterSettings.AUTOPILOT)
                                 ? members.get().self(node)
                                 : listening(settings, node);
         return new NetworkSettings(settings, members, self);
@@ -79,11 +75,11 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     /// The autopilot admits every member that can connect.
     private static void requireProtection(Settings settings) {
-        String host = settings.get(RaftSettings.HOST);
-        if (settings.get(RaftSettings.AUTOPILOT)
+        String host = settings.get(ClusterSettings.HOST);
+        if (settings.get(ClusterSettings.AUTOPILOT)
                 && secrets(settings).isEmpty()
                 && files(settings).isEmpty()
-                && !new Endpoint(host, settings.get(RaftSettings.PORT)).isLoopback()) {
+                && !new Endpoint(host, settings.get(ClusterSettings.PORT)).isLoopback()) {
             throw new ConcordException.OpenFailed(
                     "cluster.autopilot is on and raft.host is "
                             + host
@@ -95,7 +91,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     /// `cluster.secret` and `cluster.previous-secret`, which counts only beside the first.
     private static List<String> secrets(Settings settings) {
-        return Stream.of(RaftSettings.SECRET, RaftSettings.PREVIOUS_SECRET)
+        return Stream.of(ClusterSettings.SECRET, ClusterSettings.PREVIOUS_SECRET)
                 .map(settings::get)
                 .takeWhile(secret -> !secret.isEmpty())
                 .toList();
@@ -103,25 +99,25 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     private static Optional<TlsFiles> files(Settings settings) {
         return MemberFiles.of(
-                settings.get(RaftSettings.TLS_CERT),
-                settings.get(RaftSettings.TLS_KEY),
-                settings.get(RaftSettings.TLS_CA));
+                settings.get(ClusterSettings.TLS_CERT),
+                settings.get(ClusterSettings.TLS_KEY),
+                settings.get(ClusterSettings.TLS_CA));
     }
 
     static Optional<MemberList> members(Settings settings) {
-        String named = settings.get(RaftSettings.MEMBERS);
+        String named = settings.get(ClusterSettings.MEMBERS);
         return named.isEmpty() ? Optional.empty() : Optional.of(MemberList.parse(named));
     }
 
     /// Fails if the autopilot's settings contradict the others.
     public static void requireConsistent(Settings settings) {
-        boolean isOn = settings.get(RaftSettings.AUTOPILOT);
-        if (isOn && isAlone(settings)) {
+        boolean isOn = settings.get(ClusterSettings.AUTOPILOT);
+        if (isOn && ClusterSettings.isStandalone(settings)) {
             throw new ConcordException.OpenFailed(
                     "cluster.autopilot is on, but this member cannot find others; set"
                             + " cluster.discovery or cluster.members");
         }
-        if (!isOn && settings.get(RaftSettings.LEAVE_ON_STOP)) {
+        if (!isOn && settings.get(ClusterSettings.LEAVE_ON_STOP)) {
             throw new ConcordException.OpenFailed(
                     "cluster.leave-on-stop is on, but nothing would add this member again; set"
                             + " cluster.autopilot too");
@@ -130,14 +126,17 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     /// The name of the setting that determines the advertised address.
     public String addressSetting() {
-        return !settings.get(RaftSettings.ADVERTISE).isEmpty()
-                ? RaftSettings.ADVERTISE.name()
-                : members.isPresent() ? RaftSettings.MEMBERS.name() : RaftSettings.PORT.name();
+        return !settings.get(ClusterSettings.ADVERTISE).isEmpty()
+                ? ClusterSettings.ADVERTISE.name()
+                : members.isPresent()
+                        ? ClusterSettings.MEMBERS.name()
+                        : ClusterSettings.PORT.name();
     }
 
     private static Peer listening(Settings settings, String node) {
         Endpoint listens =
-                new Endpoint(settings.get(RaftSettings.HOST), settings.get(RaftSettings.PORT));
+                new Endpoint(
+                        settings.get(ClusterSettings.HOST), settings.get(ClusterSettings.PORT));
         if (listens.isWildcard()) {
             throw new ConcordException.OpenFailed(
                     "raft.host is "
@@ -150,12 +149,12 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     }
 
     public boolean isStatic() {
-        return settings.get(RaftSettings.DISCOVERY) == RaftSettings.DiscoveryKind.STATIC;
+        return settings.get(ClusterSettings.DISCOVERY) == ClusterSettings.Discovery.STATIC;
     }
 
     /// The number of members required to form a new cluster.
     public int expected() {
-        int set = settings.get(RaftSettings.BOOTSTRAP_EXPECT);
+        int set = settings.get(ClusterSettings.BOOTSTRAP_EXPECT);
         if (set > 0) {
             return set;
         }
@@ -169,27 +168,27 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     }
 
     public Discovery discovery(Surroundings surroundings) {
-        return switch (settings.get(RaftSettings.DISCOVERY)) {
+        return switch (settings.get(ClusterSettings.DISCOVERY)) {
             case STATIC -> StaticDiscovery.of(members.orElseThrow());
             case DNS -> {
-                String dnsName = settings.get(RaftSettings.DNS_NAME);
+                String dnsName = settings.get(ClusterSettings.DNS_NAME);
                 if (dnsName.isEmpty()) {
                     throw new ConcordException.OpenFailed(
                             "cluster.discovery is dns; set cluster.dns-name to a name"
                                     + " that resolves to the addresses of all members");
                 }
-                yield DnsDiscovery.of(dnsName, settings.get(RaftSettings.PORT));
+                yield DnsDiscovery.of(dnsName, settings.get(ClusterSettings.PORT));
             }
             case MULTICAST ->
                     MulticastProvider.load()
                             .open(
-                                    settings.get(RaftSettings.MULTICAST_GROUP),
+                                    settings.get(ClusterSettings.MULTICAST_GROUP),
                                     settings.get(Settings.CLUSTER_NAME),
                                     self,
                                     secrets(settings),
                                     surroundings);
             case CUSTOM -> {
-                if (!settings.get(RaftSettings.AUTOPILOT)) {
+                if (!settings.get(ClusterSettings.AUTOPILOT)) {
                     throw new ConcordException.OpenFailed(
                             "cluster.discovery is custom, which only the autopilot supports; set"
                                     + " cluster.autopilot too");
@@ -202,8 +201,8 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     /// Fails early, with the operating system's reason, if the port cannot be bound.
     public void requireFreePort() {
-        String host = settings.get(RaftSettings.HOST);
-        int port = settings.get(RaftSettings.PORT);
+        String host = settings.get(ClusterSettings.HOST);
+        int port = settings.get(ClusterSettings.PORT);
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(host, port));
@@ -229,7 +228,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
             return MutualTls.open(files.get(), surroundings).forGrpc();
         }
         List<String> secrets = secrets(settings);
-        return settings.get(RaftSettings.AUTOPILOT) && !secrets.isEmpty()
+        return settings.get(ClusterSettings.AUTOPILOT) && !secrets.isEmpty()
                 ? SecretTls.forGrpc(
                         new SharedSecret(settings.get(Settings.CLUSTER_NAME), secrets), LOG)
                 : null;

@@ -1,5 +1,6 @@
 package concord.raft.config;
 
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.raft.peer.Endpoint;
@@ -42,15 +43,15 @@ public final class OwnIdentity {
         Settings.Builder settings = given.toBuilder().set(Settings.NODE_ID, id);
 
         Optional<MemberList> seeds = NetworkSettings.members(given);
-        if (!given.isSet(RaftSettings.HOST) && seeds.filter(OwnIdentity::isLocal).isEmpty()) {
-            settings.set(RaftSettings.HOST, ownAddress(given).host());
+        if (!given.isSet(ClusterSettings.HOST) && seeds.filter(OwnIdentity::isLocal).isEmpty()) {
+            settings.set(ClusterSettings.HOST, ownAddress(given).host());
         }
-        if (given.get(RaftSettings.ADVERTISE).isEmpty()) {
-            boolean isWildcard = new Endpoint(given.get(RaftSettings.HOST), 1).isWildcard();
+        if (given.get(ClusterSettings.ADVERTISE).isEmpty()) {
+            boolean isWildcard = new Endpoint(given.get(ClusterSettings.HOST), 1).isWildcard();
             seeds.flatMap(it -> it.find(name))
                     .map(Peer::address)
                     .or(() -> isWildcard ? Optional.of(ownAddress(given)) : Optional.empty())
-                    .ifPresent(it -> settings.set(RaftSettings.ADVERTISE, it.toString()));
+                    .ifPresent(it -> settings.set(ClusterSettings.ADVERTISE, it.toString()));
         }
         return settings.build();
     }
@@ -80,7 +81,7 @@ public final class OwnIdentity {
                                         "this machine has no address at which other members could"
                                                 + " reach it; set raft.host, to 127.0.0.1 if all of"
                                                 + " them run here"));
-        return Endpoint.of(own, given.get(RaftSettings.PORT));
+        return Endpoint.of(own, given.get(ClusterSettings.PORT));
     }
 
     private static Optional<InetAddress> named() {

@@ -1,26 +1,13 @@
 package concord.raft.config;
 
-import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.Setting;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The engine's own settings.
+/// The settings of the engine: its own, and those of [ClusterSettings].
 public final class RaftSettings {
-
-    /// The source of the other members' addresses.
-    enum DiscoveryKind {
-        /// `cluster.members` names them all.
-        STATIC,
-        /// All addresses of a DNS name.
-        DNS,
-        /// Members announce themselves by multicast.
-        MULTICAST,
-        /// The application's `MemberDiscovery`.
-        CUSTOM
-    }
 
     /// `snapshot.log-bytes`: the log size that triggers a snapshot.
     public static final Setting<Long> SNAPSHOT_LOG_BYTES =
@@ -44,129 +31,13 @@ public final class RaftSettings {
 
     /// `raft.skip-entries`: log entries that no member can apply.
     public static final Setting<String> SKIP_ENTRIES =
-            text(
+            Setting.text(
                     "raft.skip-entries",
-                    "\\d+-[0-9a-f]{8}(\\s*,\\s*\\d+-[0-9a-f]{8})*",
+                    "",
+                    Pattern.compile("(\\d+-[0-9a-f]{8}(\\s*,\\s*\\d+-[0-9a-f]{8})*)?"),
                     "names such as 12-0f3a9c41, separated by commas",
                     "Log entries that no member can apply, named as in the message with which"
                             + " they stop. Their commands are dropped.");
-
-    /// `cluster.members`: the members that form the cluster.
-    static final Setting<String> MEMBERS =
-            text(
-                    "cluster.members",
-                    "[^@\\s,]+@[^@\\s,]+:\\d{1,5}((\\s*,\\s*|\\s+)[^@\\s,]+@[^@\\s,]+:\\d{1,5})*\\s*,?",
-                    "members as node id @ Raft address, such as"
-                            + " n1@10.0.0.1:7000,n2@10.0.0.2:7000; empty for a standalone"
-                            + " member that opens no port",
-                    "The members of the cluster, including this one.");
-
-    /// `cluster.discovery`: the source of the other members' addresses.
-    static final Setting<DiscoveryKind> DISCOVERY =
-            Setting.choice(
-                    "cluster.discovery",
-                    DiscoveryKind.STATIC,
-                    "How a member finds the others: from cluster.members, from the"
-                            + " addresses of a DNS name, by signed multicast (needs"
-                            + " concord-multicast), or through the application's MemberDiscovery.");
-
-    /// `cluster.dns-name`: the name that resolves to the members' addresses.
-    static final Setting<String> DNS_NAME =
-            text(
-                    "cluster.dns-name",
-                    "[A-Za-z0-9._-]+(:\\d{1,5})?",
-                    "a name, with or without a port: concord.default.svc:7000",
-                    "With cluster.discovery dns: a name that resolves to the"
-                            + " addresses of all members. The port defaults to raft.port.");
-
-    /// `cluster.multicast-group`: where members announce themselves.
-    static final Setting<String> MULTICAST_GROUP =
-            Setting.text(
-                    "cluster.multicast-group",
-                    "239.255.70.7:7007",
-                    Pattern.compile("\\S+:\\d{1,5}"),
-                    "a multicast address and a port",
-                    "With cluster.discovery multicast: the group in which members"
-                            + " announce themselves.");
-
-    /// `cluster.secret`: the secret that all members share.
-    static final Setting<String> SECRET =
-            secret(
-                    "cluster.secret",
-                    "The secret that all members share. With cluster.autopilot and without"
-                            + " raft.tls.*, it admits members and encrypts their traffic. It also"
-                            + " signs multicast announcements.");
-
-    /// `cluster.previous-secret`: the secret that is being replaced.
-    static final Setting<String> PREVIOUS_SECRET =
-            secret(
-                    "cluster.previous-secret",
-                    "The former cluster.secret, which stays valid while the members restart with"
-                            + " a new one.");
-
-    /// `cluster.bootstrap-expect`: how many members form the cluster.
-    static final Setting<Integer> BOOTSTRAP_EXPECT =
-            Setting.number(
-                    "cluster.bootstrap-expect",
-                    0,
-                    0,
-                    7,
-                    "Number of members required to form a new cluster; 0 means all of"
-                            + " cluster.members. An existing cluster is never formed again.");
-
-    /// `cluster.join-only`: whether a member without data must wait to be added.
-    public static final Setting<Boolean> JOIN_ONLY =
-            Setting.flag(
-                    "cluster.join-only",
-                    false,
-                    "A member with an empty data.dir waits to be added to an existing"
-                            + " cluster, and never forms a new one.");
-
-    /// `cluster.autopilot`: whether the cluster manages its own members.
-    public static final Setting<Boolean> AUTOPILOT =
-            Setting.flag(
-                    "cluster.autopilot",
-                    false,
-                    "The cluster admits new members, chooses its voters and replaces those that"
-                            + " are gone, without commands.");
-
-    /// `cluster.voters`: how many members the autopilot gives a vote.
-    public static final Setting<Integer> VOTERS =
-            Setting.number(
-                    "cluster.voters",
-                    3,
-                    1,
-                    Cluster.MAX_MEMBERS,
-                    "With cluster.autopilot: the number of members that vote. The others are"
-                            + " learners.");
-
-    /// `cluster.replace-after`: the autopilot's grace period.
-    public static final Setting<Duration> REPLACE_AFTER =
-            Setting.duration(
-                    "cluster.replace-after",
-                    Duration.ofSeconds(20),
-                    Duration.ofSeconds(1),
-                    Duration.ofDays(30),
-                    "With cluster.autopilot: how long a member may be silent before it is"
-                            + " replaced or forgotten.");
-
-    /// `cluster.leave-on-stop`: whether a member gives up its place when it closes.
-    public static final Setting<Boolean> LEAVE_ON_STOP =
-            Setting.flag(
-                    "cluster.leave-on-stop",
-                    false,
-                    "With cluster.autopilot: a member hands over its vote and leaves the cluster"
-                            + " when it stops. Set it if data.dir does not outlive the process.");
-
-    /// `cluster.open-timeout`: the limit of the wait for a cluster.
-    public static final Setting<Duration> OPEN_TIMEOUT =
-            Setting.duration(
-                    "cluster.open-timeout",
-                    Duration.ZERO,
-                    Duration.ZERO,
-                    Duration.ofDays(30),
-                    "How long a new member waits to form or join a cluster before its start"
-                            + " fails; 0s means no limit.");
 
     /// `cluster.check-interval`: how often members compare their states.
     public static final Setting<Duration> CHECK_INTERVAL =
@@ -178,103 +49,32 @@ public final class RaftSettings {
                     "How often the members compare hashes of their state at the same"
                             + " log index; 0s disables the check.");
 
-    /// `raft.host`: the listen address for other members.
-    public static final Setting<String> HOST =
-            Setting.text(
-                    "raft.host",
-                    "127.0.0.1",
-                    Pattern.compile("\\S+"),
-                    "a host name or IP address of this machine; 0.0.0.0 for all" + " interfaces",
-                    "The address on which the member listens for the other members. With"
-                            + " cluster.autopilot it defaults to the machine's own.");
-
-    /// `raft.port`: the listen port for other members.
-    public static final Setting<Integer> PORT =
-            Setting.number(
-                    "raft.port",
-                    7000,
-                    1,
-                    65_535,
-                    "The port on which the member listens for the other members.");
-
-    /// `raft.advertise`: the address at which the others reach this member.
-    public static final Setting<String> ADVERTISE =
-            text(
-                    "raft.advertise",
-                    "\\S+:\\d{1,5}",
-                    "host:port",
-                    "The address at which the other members reach this one. Defaults"
-                            + " to its entry in cluster.members, or else raft.host and"
-                            + " raft.port.");
-
-    /// `raft.election-timeout`: the time without a leader's message before an election.
-    public static final Setting<Duration> ELECTION_TIMEOUT =
-            Setting.duration(
-                    "raft.election-timeout",
-                    Duration.ofMillis(450),
-                    Duration.ofMillis(50),
-                    Duration.ofSeconds(30),
-                    "Minimum time without contact with the leader before an election"
-                            + " starts; a new leader is usually elected within twice this time."
-                            + " Raise it between distant sites.");
-
-    /// `raft.tls.cert`: the member's certificate chain.
-    static final Setting<Path> TLS_CERT = file("raft.tls.cert", "The certificate of this member");
-
-    /// `raft.tls.key`: its private key.
-    static final Setting<Path> TLS_KEY = file("raft.tls.key", "The private key of raft.tls.cert");
-
-    /// `raft.tls.ca`: the authority that signs the members' certificates.
-    static final Setting<Path> TLS_CA =
-            file("raft.tls.ca", "The only certificate authority that members trust");
-
     public static final List<Setting<?>> ALL =
             List.of(
                     SNAPSHOT_LOG_BYTES,
                     DISK_RESERVE,
                     SKIP_ENTRIES,
-                    MEMBERS,
-                    DISCOVERY,
-                    DNS_NAME,
-                    MULTICAST_GROUP,
-                    SECRET,
-                    PREVIOUS_SECRET,
-                    BOOTSTRAP_EXPECT,
-                    JOIN_ONLY,
-                    AUTOPILOT,
-                    VOTERS,
-                    REPLACE_AFTER,
-                    LEAVE_ON_STOP,
-                    OPEN_TIMEOUT,
+                    ClusterSettings.MEMBERS,
+                    ClusterSettings.DISCOVERY,
+                    ClusterSettings.DNS_NAME,
+                    ClusterSettings.MULTICAST_GROUP,
+                    ClusterSettings.SECRET,
+                    ClusterSettings.PREVIOUS_SECRET,
+                    ClusterSettings.BOOTSTRAP_EXPECT,
+                    ClusterSettings.JOIN_ONLY,
+                    ClusterSettings.AUTOPILOT,
+                    ClusterSettings.VOTERS,
+                    ClusterSettings.REPLACE_AFTER,
+                    ClusterSettings.LEAVE_ON_STOP,
+                    ClusterSettings.OPEN_TIMEOUT,
                     CHECK_INTERVAL,
-                    HOST,
-                    PORT,
-                    ADVERTISE,
-                    ELECTION_TIMEOUT,
-                    TLS_CERT,
-                    TLS_KEY,
-                    TLS_CA);
+                    ClusterSettings.HOST,
+                    ClusterSettings.PORT,
+                    ClusterSettings.ADVERTISE,
+                    ClusterSettings.ELECTION_TIMEOUT,
+                    ClusterSettings.TLS_CERT,
+                    ClusterSettings.TLS_KEY,
+                    ClusterSettings.TLS_CA);
 
     private RaftSettings() {}
-
-    /// An optional text setting.
-    private static Setting<String> text(
-            String name, String pattern, String allowed, String description) {
-        return Setting.text(
-                name, "", Pattern.compile("(?:" + pattern + ")?"), allowed, description);
-    }
-
-    private static Setting<String> secret(String name, String description) {
-        return text(name, "\\S{16,256}", "16 to 256 characters without whitespace", description)
-                .secret();
-    }
-
-    /// An optional file setting; an empty path means unset.
-    private static Setting<Path> file(String name, String what) {
-        return Setting.optionalPath(
-                name,
-                what
-                        + ", in PEM format. When all three raft.tls.* are set, members use"
-                        + " mutual TLS.");
-    }
 }

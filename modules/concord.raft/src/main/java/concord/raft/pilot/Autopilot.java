@@ -2,10 +2,10 @@ package concord.raft.pilot;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Quorum;
 import concord.core.Settings;
-import concord.raft.config.RaftSettings;
 import concord.raft.members.ClusterMaintenance;
 import concord.raft.members.ClusterView;
 import concord.raft.members.LeadershipTransfer;
@@ -74,8 +74,8 @@ public final class Autopilot {
             LeadershipTransfer followers,
             ClusterMaintenance probes) {
         this.node = settings.get(Settings.NODE_ID);
-        this.target = settings.get(RaftSettings.VOTERS);
-        this.graceNanos = settings.get(RaftSettings.REPLACE_AFTER).toNanos();
+        this.target = settings.get(ClusterSettings.VOTERS);
+        this.graceNanos = settings.get(ClusterSettings.REPLACE_AFTER).toNanos();
         this.view = view;
         this.membership = membership;
         this.followers = followers;

@@ -1,5 +1,6 @@
 package concord.raft.recovery;
 
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.spi.EngineProvider.Recovered;
@@ -104,7 +105,7 @@ public final class ClusterRecovery {
                         .flatMap(Peer::of)
                         .orElseThrow(() -> nothing(old));
         NetworkSettings network =
-                NetworkSettings.isAlone(settings)
+                ClusterSettings.isStandalone(settings)
                         ? new NetworkSettings(settings, Optional.empty(), known)
                         : NetworkSettings.of(settings);
         try (Links links = links(network, old)) {

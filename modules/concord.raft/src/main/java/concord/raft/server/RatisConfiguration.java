@@ -1,11 +1,11 @@
 package concord.raft.server;
 
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.Settings;
 import concord.core.spi.Proposal;
 import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.InFlightBatches;
-import concord.raft.config.RaftSettings;
 import concord.raft.net.GrpcTransport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,11 +43,11 @@ public final class RatisConfiguration {
     static RaftProperties cluster(Settings settings, Path directory) {
         RaftProperties properties = common(settings, directory);
         RaftConfigKeys.Rpc.setType(properties, new GrpcTransport());
-        GrpcConfigKeys.Server.setHost(properties, settings.get(RaftSettings.HOST));
-        GrpcConfigKeys.Server.setPort(properties, settings.get(RaftSettings.PORT));
+        GrpcConfigKeys.Server.setHost(properties, settings.get(ClusterSettings.HOST));
+        GrpcConfigKeys.Server.setPort(properties, settings.get(ClusterSettings.PORT));
         GrpcConfigKeys.setMessageSizeMax(
                 properties, SizeInBytes.valueOf(messageMaxBytes(settings)));
-        Duration silence = settings.get(RaftSettings.ELECTION_TIMEOUT);
+        Duration silence = settings.get(ClusterSettings.ELECTION_TIMEOUT);
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(silence));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(electionTimeoutMax(settings)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(silence.dividedBy(4)));
@@ -74,7 +74,7 @@ public final class RatisConfiguration {
     /// each timeout, so two can elapse before it acts. A vote takes about 30 ms, so this spread
     /// makes split votes rare.
     public static Duration electionTimeoutMax(Settings settings) {
-        return settings.get(RaftSettings.ELECTION_TIMEOUT).multipliedBy(5).dividedBy(4);
+        return settings.get(ClusterSettings.ELECTION_TIMEOUT).multipliedBy(5).dividedBy(4);
     }
 
     /// The maximum log entry size, which fits the largest proposal or a full batch.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ClusterSettings;
 import concord.core.Settings;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +52,7 @@ class OwnIdentityTest {
     void aListedMemberAdvertisesItsEntryAndLocalOnesStayOnLoopback() {
         Settings listed = complete(null, "node.id", "a");
 
-        assertEquals("127.0.0.1:7001", listed.get(RaftSettings.ADVERTISE));
-        assertEquals("127.0.0.1", listed.get(RaftSettings.HOST));
+        assertEquals("127.0.0.1:7001", listed.get(ClusterSettings.ADVERTISE));
+        assertEquals("127.0.0.1", listed.get(ClusterSettings.HOST));
     }
 }

@@ -3,7 +3,7 @@ package concord.raft.disk;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Event;
@@ -38,7 +38,7 @@ class SnapshotTimeTest {
         Queue<Event> events = new ConcurrentLinkedQueue<>();
         ManualClock ahead = new ManualClock(START.plus(Duration.ofHours(1)));
         try (Concord concord = Concord.open(settings, List.of(events::add), ahead.surroundings())) {
-            concord.store().put(Put.of("mortal", Value.of(1)).ttl(LIFE));
+            concord.store().put("mortal", Value.of(1), Lifetime.ttl(LIFE));
             concord.store().put("large", Value.raw(new byte[2 << 20])); // makes the snapshot
             Durable.await(() -> events.stream().anyMatch(Event.SnapshotWritten.class::isInstance));
         }

@@ -57,7 +57,7 @@ class SnapshotsTest {
         Put failing = Put.of("absent", Value.raw(new byte[1 << 20])).when(Condition.PRESENT);
         try (Concord concord = member.open()) {
             for (int i = 0; i < 48; i++) {
-                concord.store().put(failing);
+                var _ = concord.store().put(failing);
             }
             Durable.await(() -> !member.events(Event.SnapshotWritten.class).isEmpty());
             Durable.await(() -> member.closedSegments().isEmpty());

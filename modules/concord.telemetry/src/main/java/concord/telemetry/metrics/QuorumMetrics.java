@@ -1,8 +1,8 @@
 package concord.telemetry.metrics;
 
+import concord.core.ClusterSettings;
 import concord.core.Quorum;
 import concord.core.Settings;
-import concord.core.spi.LinkedSettings;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.util.List;
 
@@ -21,7 +21,9 @@ final class QuorumMetrics {
                 gauge(
                         "concord_cluster_voters_target",
                         "cluster.voters with the autopilot, and otherwise the number of voters.",
-                        quorum.autopilot() ? target(settings) : quorum.voters().size()),
+                        quorum.autopilot()
+                                ? settings.get(ClusterSettings.VOTERS)
+                                : quorum.voters().size()),
                 gauge(
                         "concord_cluster_learners",
                         "Number of members without a vote.",
@@ -38,11 +40,6 @@ final class QuorumMetrics {
                         "concord_autopilot_decision_timestamp_seconds",
                         "Time of the autopilot's latest change of the members; 0 if none.",
                         decisions.isEmpty() ? 0 : decisions.getLast().time().getEpochSecond()));
-    }
-
-    /// The setting belongs to the engine, on which this module does not depend.
-    private static int target(Settings settings) {
-        return new LinkedSettings(settings).get("cluster.voters", Integer.class).orElseThrow();
     }
 
     private static MetricFamilySamples gauge(String name, String help, long value) {

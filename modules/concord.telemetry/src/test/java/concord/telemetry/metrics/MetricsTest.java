@@ -9,7 +9,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Key;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.Watch;
@@ -208,7 +208,7 @@ class MetricsTest {
     @Test
     void theStoreIsReadOnEachScrape() throws Exception {
         concord.store().put("a", Value.of(1));
-        concord.store().put(Put.of("b", Value.of(2)).ttl(Duration.ofMillis(1)));
+        concord.store().put("b", Value.of(2), Lifetime.ttl(Duration.ofMillis(1)));
         try (var watcher = concord.store().watch(Watch.prefix("b").from(3))) {
             watcher.next();
             assertEquals(1, value("concord_watchers"));

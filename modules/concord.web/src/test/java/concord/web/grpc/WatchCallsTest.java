@@ -259,7 +259,7 @@ class WatchCallsTest {
         received.call().request(1);
         received.next();
         for (int i = 0; i < WRITES; i++) {
-            server.concord().store().put(Put.of("k", Value.raw(new byte[100_000])));
+            var _ = server.concord().store().put(Put.of("k", Value.raw(new byte[100_000])));
         }
         received.call().request(10);
         for (int i = 1; i <= 10; i++) {
@@ -279,7 +279,7 @@ class WatchCallsTest {
         Received<WatchRequest, WatchResponse> slow = Received.asked();
         WatchGrpc.newStub(server.client()).watch(prefix("k").build(), slow);
         for (int i = 0; i < 20; i++) {
-            server.concord().store().put(Put.of("k", Value.raw(new byte[100_000])));
+            var _ = server.concord().store().put(Put.of("k", Value.raw(new byte[100_000])));
         }
         var quick = watch(prefix("q"));
         kv.put(put("q", "1"));

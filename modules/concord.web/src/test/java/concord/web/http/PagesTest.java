@@ -37,7 +37,7 @@ class PagesTest {
         for (int i = 0; i < KEYS; i++) {
             puts.add(Put.of(key(i), Value.of(i)));
         }
-        store.bulk(puts);
+        var _ = store.bulk(puts);
     }
 
     @AfterEach

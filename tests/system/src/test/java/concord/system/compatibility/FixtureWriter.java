@@ -40,7 +40,7 @@ final class FixtureWriter {
             Files.writeString(fixture.secret(), fill(concord, "snapshot"));
             // Closing writes a snapshot only when the log is large enough.
             Value padding = Value.raw(new byte[4 << 20]);
-            concord.store().put(Put.of("padding", padding).compression(Compression.NEVER));
+            var _ = concord.store().put(Put.of("padding", padding).compression(Compression.NEVER));
             concord.store().delete("padding");
         }
 
@@ -78,10 +78,11 @@ final class FixtureWriter {
             throw new IllegalStateException("no value was compressed; make the value larger");
         }
         long lease = store.leases().grant(MONTH).id();
-        store.bulk(
-                List.of(
-                        Put.of("leased/" + name, Value.of(1)).lease(lease),
-                        Put.of("expiring/" + name, Value.of(2)).ttl(MONTH)));
+        var _ =
+                store.bulk(
+                        List.of(
+                                Put.of("leased/" + name, Value.of(1)).lease(lease),
+                                Put.of("expiring/" + name, Value.of(2)).ttl(MONTH)));
         store.touch("expiring/" + name, MONTH.multipliedBy(2));
         store.leases().keepAlive(lease);
         store.leases().revoke(store.leases().grant(MONTH).id());
@@ -89,13 +90,19 @@ final class FixtureWriter {
         long chosen = store.leases().grant(-name.length(), MONTH).id();
         Key amended = Key.of("amended/" + name);
         store.put(amended, Value.of(3));
-        store.apply(
-                new Amend(
-                        amended,
-                        Optional.empty(),
-                        Optional.of(new Lifetime.Leased(chosen)),
-                        false));
-        store.txn(Txn.of(Txn.of(Put.of("range/1", Value.of(4)), Put.of("range/2", Value.of(5)))));
+        var _ =
+                store.apply(
+                        new Amend(
+                                amended,
+                                Optional.empty(),
+                                Optional.of(new Lifetime.Leased(chosen)),
+                                false));
+        var _ =
+                store.txn(
+                        Txn.of(
+                                Txn.of(
+                                        Put.of("range/1", Value.of(4)),
+                                        Put.of("range/2", Value.of(5)))));
         store.deleteRange(Range.between("range/1", "range/2"));
 
         concord.access()

@@ -58,11 +58,11 @@ class NamedAlikeTest {
 
     private static void write(Store store) {
         store.put("k", Value.of(1));
-        store.put(Put.of("k", Value.of(2)).when(concord.core.Condition.ABSENT));
+        var _ = store.put(Put.of("k", Value.of(2)).when(concord.core.Condition.ABSENT));
         store.touch(Touch.of("k", Duration.ofMinutes(1)));
-        store.delete(Delete.of("k"));
+        var _ = store.delete(Delete.of("k"));
         store.async().put("k", Value.of(3)).join();
-        store.txn(Txn.of(Put.of("a", Value.of(1)), Put.of("b", Value.of(1))));
+        var _ = store.txn(Txn.of(Put.of("a", Value.of(1)), Put.of("b", Value.of(1))));
     }
 
     private static final List<String> EXPECTED =

@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /// A [Store] that asks for a token: of a member in this process, or a client's.
+@SuppressWarnings("CheckReturnValue") // only a refusal matters
 final class StoreProbe implements Probe {
 
     private static final Value VALUE = Value.json("1");

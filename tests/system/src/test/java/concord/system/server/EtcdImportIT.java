@@ -69,7 +69,7 @@ class EtcdImportIT {
     void cleanUp() {
         commands.forEach(command -> command.kill().end());
         etcds.forEach(etcd -> etcd.kill().end());
-        store.txn(Txn.of(DeleteRange.all()));
+        var _ = store.txn(Txn.of(DeleteRange.all()));
     }
 
     @Test
@@ -111,7 +111,7 @@ class EtcdImportIT {
         assertEquals(900, store.leases().get(keyless).orElseThrow().ttl().toSeconds());
 
         assertEnds(concord("delete --from json --to leased"), 0, "deleted 121");
-        store.txn(Txn.of(DeleteRange.all()));
+        var _ = store.txn(Txn.of(DeleteRange.all()));
         Files.writeString(directory.resolve("etcd.json"), etcd.run("get --from-key a -w json"));
         assertEnds(concord("import --raw etcd.json"), 0, "123 imported, 1 belong to a lease");
         assertBytesKept();
