@@ -2,6 +2,7 @@ package concord.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
@@ -10,9 +11,13 @@ import concord.core.Range;
 import concord.core.Store;
 import concord.core.recipe.Candidacy;
 import concord.core.recipe.Election;
+import concord.core.recipe.LeaderWork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +107,62 @@ class ElectionTest {
             leadership.onLost(() -> events.add("held: " + leadership.isHeld()));
             depose();
             assertEquals("held: false", events.take());
+        }
+    }
+
+    /// Starts work that waits for its interrupt, and then for a latch.
+    private CompletableFuture<Boolean> work(Candidacy candidacy, CountDownLatch mayEnd)
+            throws InterruptedException {
+        LeaderWork work =
+                _ -> {
+                    events.add("working");
+                    assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                    events.add("interrupted, leading: " + candidacy.isLeader());
+                    mayEnd.await();
+                    events.add("work ended");
+                    Thread.currentThread().interrupt();
+                };
+        var ran =
+                CompletableFuture.supplyAsync(
+                        () -> candidacy.runIfLeader(work) && !Thread.interrupted(),
+                        Thread.ofPlatform()::start);
+        assertEquals("working", events.take());
+        return ran;
+    }
+
+    @Test
+    void workIsInterruptedWhenTheLeadershipIsLost() throws Exception {
+        try (Candidacy candidacy = nominate("a")) {
+            assertEquals("a won", events.take());
+            assertEquals(candidates().getFirst().createRevision(), candidacy.token().orElseThrow());
+            var ran = work(candidacy, new CountDownLatch(0));
+            depose();
+            assertEquals("interrupted, leading: false", events.take());
+            assertEquals(List.of("work ended", "a lost"), List.of(events.take(), events.take()));
+            assertTrue(ran.get(), "the interrupt reached the caller of the work");
+        }
+    }
+
+    @Test
+    void aSuccessorWaitsForTheWorkOfALeaderThatResigns() throws Exception {
+        try (Candidacy first = nominate("a")) {
+            assertEquals("a won", events.take());
+            try (Candidacy second = nominate("b")) {
+                Await.until("two candidates", () -> candidates().size() == 2);
+                assertFalse(second.runIfLeader(_ -> events.add("b works")));
+                var mayEnd = new CountDownLatch(1);
+                var _ = work(first, mayEnd);
+
+                first.resign();
+                assertEquals("interrupted, leading: false", events.take());
+                assertFalse(first.runIfLeader(_ -> events.add("a works again")));
+                assertEquals(Optional.of("a"), election.leader());
+                mayEnd.countDown();
+                assertEquals(
+                        List.of("work ended", "a lost", "b won"),
+                        List.of(events.take(), events.take(), events.take()));
+            }
+            assertEquals(List.of("b lost", "a won"), List.of(events.take(), events.take()));
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.recipe.KeptLease;
@@ -37,7 +37,7 @@ class KeptLeaseTest {
         AtomicInteger losses = new AtomicInteger();
         try (KeptLease lease = KeptLease.grant(store, TTL)) {
             lease.onLost(losses::incrementAndGet);
-            store.put(Put.of("service", Value.of("here")).lease(lease.id()));
+            store.put("service", Value.of("here"), Lifetime.lease(lease.id()));
             long granted = store.now().toEpochMilli();
             Await.until(
                     () -> "a time to live and a half",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Surroundings;
@@ -44,7 +44,7 @@ class ManualClockTest {
         assertEquals(network, surroundings.wire());
         assertEquals(clock.nanoTime(), surroundings.nanoTime());
         try (Concord concord = Concord.inMemory(Settings.defaults(), surroundings)) {
-            concord.store().put(Put.of("key", Value.of(1)).ttl(Duration.ofHours(1)));
+            concord.store().put("key", Value.of(1), Lifetime.ttl(Duration.ofHours(1)));
             clock.advance(Duration.ofMinutes(59));
             assertTrue(concord.store().get("key").isPresent());
             clock.advance(Duration.ofMinutes(1));

@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Entry;
 import concord.core.Key;
+import concord.core.Lifetime;
 import concord.core.Page;
 import concord.core.Put;
 import concord.core.Range;
@@ -50,7 +51,7 @@ public final class Barrier {
         while (true) {
             try (KeptLease lease = KeptLease.grant(store, ttl)) {
                 Key own = Key.of(prefix + lease.id());
-                store.put(Put.of(own, Value.json("null")).lease(lease.id()));
+                store.put(own.toString(), Value.json("null"), Lifetime.lease(lease.id()));
                 List<Key> keys;
                 do {
                     Page page =
@@ -81,7 +82,8 @@ public final class Barrier {
         if (keys.size() < parties) {
             return false;
         }
-        store.put(Put.of(opened, Value.of(parties)).when(Condition.ABSENT));
+        // It fails only if another party has opened the barrier.
+        var unused = store.put(Put.of(opened, Value.of(parties)).when(Condition.ABSENT));
         return true;
     }
 

@@ -6,8 +6,9 @@ import static java.lang.System.Logger.Level.WARNING;
 import concord.core.recipe.Election.Leadership;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +18,21 @@ public final class Candidacy implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("concord");
     private static final Duration RETRY = Duration.ofSeconds(1);
 
+    private final Duration ttl;
     private final LongConsumer onWon;
     private final Runnable onLost;
     private final Thread thread;
 
     private volatile boolean closed;
-    private volatile @Nullable Leadership current;
+    private volatile @Nullable Term current;
 
-    Candidacy(Election election, String candidate, LongConsumer onWon, Runnable onLost) {
+    Candidacy(
+            Election election,
+            String candidate,
+            Duration ttl,
+            LongConsumer onWon,
+            Runnable onLost) {
+        this.ttl = ttl;
         this.onWon = onWon;
         this.onLost = onLost;
         this.thread =
@@ -35,8 +43,33 @@ public final class Candidacy implements AutoCloseable {
 
     /// Returns whether this candidate leads, as [Leadership#isHeld] does.
     public boolean isLeader() {
-        Leadership leadership = current;
-        return leadership != null && leadership.isHeld();
+        return token().isPresent();
+    }
+
+    /// Returns the fencing token while this candidate leads, and otherwise empty.
+    public OptionalLong token() {
+        Term term = current;
+        return term != null && term.isValid()
+                ? OptionalLong.of(term.token())
+                : OptionalLong.empty();
+    }
+
+    /// Runs work on this thread if this candidate leads, and interrupts it when that leadership
+    /// ends. A candidate that resigns or closes keeps its successor waiting until the work has
+    /// returned, for at most the TTL.
+    ///
+    /// @return whether the work was started
+    public boolean runIfLeader(LeaderWork work) {
+        Term term = current;
+        return term != null && term.run(work);
+    }
+
+    /// Ends the current leadership, if any. The candidate rejoins behind all that are waiting.
+    public void resign() {
+        Term term = current;
+        if (term != null) {
+            term.end();
+        }
     }
 
     private void campaign(Election election, String candidate) {
@@ -67,23 +100,33 @@ public final class Candidacy implements AutoCloseable {
     }
 
     private void lead(Leadership leadership) throws InterruptedException {
-        var lost = new CountDownLatch(1);
-        leadership.onLost(lost::countDown);
-        current = leadership;
+        Term term = new Term(leadership);
+        leadership.onLost(term::end);
+        current = term;
         try {
             onWon.accept(leadership.token());
             if (!closed) { // the callback may have consumed the interrupt
-                lost.await();
+                term.awaitEnd();
             }
         } finally {
             current = null;
+            term.end();
+            List<String> late = term.awaitWorkers(ttl);
+            if (!late.isEmpty()) {
+                LOG.log(
+                        WARNING,
+                        "The leadership has ended, but the work on "
+                                + late
+                                + " ignores its interrupt and may overlap with the next leader's."
+                                + " Make it stop when interrupted.");
+            }
             Thread.interrupted(); // lets the callback use the store
             onLost.run();
         }
     }
 
-    /// Leaves the election, interrupting a running callback. A leader runs `onLost` and then
-    /// resigns. Waits for both, unless called from a callback or interrupted.
+    /// Leaves the election, interrupting a running callback. A leader stops its work, runs `onLost`
+    /// and then resigns. Waits for all that, unless called from a callback or interrupted.
     @Override
     public void close() {
         closed = true;

@@ -45,7 +45,7 @@ public final class Election {
     /// @param onWon receives the fencing token when this candidate becomes leader
     /// @param onLost runs when that leadership ends for any reason, including closing
     public Candidacy nominate(String candidate, LongConsumer onWon, Runnable onLost) {
-        return new Candidacy(this, candidate, onWon, onLost);
+        return new Candidacy(this, candidate, ttl, onWon, onLost);
     }
 
     /// Returns the identity of the current leader, if any.

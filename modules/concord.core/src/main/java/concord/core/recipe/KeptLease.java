@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 ///
 /// ```java
 /// KeptLease lease = KeptLease.grant(store, Duration.ofSeconds(10));
-/// store.put(Put.of("services/orders/" + id, Value.of(address)).lease(lease.id()));
+/// store.put("services/orders/" + id, address, Lifetime.lease(lease.id()));
 /// lease.onLost(this::register);
 /// ```
 ///

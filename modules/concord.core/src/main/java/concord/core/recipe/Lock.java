@@ -18,7 +18,7 @@ import java.util.Optional;
 ///     report.write(held.token());
 /// }
 /// ```
-public final class Lock {
+public final class Lock implements ReleasedLock {
 
     private final Store store;
     private final String name;
@@ -71,8 +71,9 @@ public final class Lock {
     /// process. If the lock was lost, locking it again and the last `unlock` throw
     /// [IllegalStateException], because another process may have held it in the meantime. That
     /// `unlock` still ends the hold.
-    public java.util.concurrent.locks.Lock forThreads() {
-        return new ThreadLock(this);
+    @Override
+    public FencedLock forThreads() {
+        return new FencedLock(this);
     }
 
     /// A held lock, which is kept alive until closed.

@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Range;
+import concord.core.recipe.FencedLock;
 import concord.core.recipe.Lock;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// `java.util.concurrent.locks.Lock` between processes.
-class ThreadLockTest {
+class FencedLockTest {
 
     private final Concord concord = Concord.inMemory();
     private final java.util.concurrent.locks.Lock lock = ofAnotherProcess();
@@ -76,5 +80,34 @@ class ThreadLockTest {
         assertThrows(IllegalStateException.class, shortLived::unlock);
         assertTrue(shortLived.tryLock());
         shortLived.unlock();
+    }
+
+    @Test
+    void theHolderKnowsItsTokenAndWhetherItStillHolds() throws Exception {
+        FencedLock fenced = new Lock(concord.store(), "job", Duration.ofSeconds(10)).forThreads();
+        assertFalse(fenced.isHeld());
+        assertThrows(IllegalMonitorStateException.class, fenced::token);
+        assertTrue(fenced.tryLock());
+        long first = fenced.token();
+        assertTrue(fenced.isHeld());
+        assertFalse(CompletableFuture.supplyAsync(fenced::isHeld).get(), "another thread");
+
+        concord.store().deleteRange(Range.prefix("locks/"));
+        Await.until("the loss", () -> !fenced.isHeld());
+        assertThrows(IllegalStateException.class, fenced::unlock);
+        assertTrue(fenced.tryLock());
+        assertTrue(fenced.token() > first);
+        fenced.unlock();
+    }
+
+    @Test
+    void aProgramOfRelease01StillLinks() throws ReflectiveOperationException {
+        var type = MethodType.methodType(java.util.concurrent.locks.Lock.class);
+        assertEquals(
+                type.returnType(),
+                MethodHandles.lookup()
+                        .findVirtual(Lock.class, "forThreads", type)
+                        .type()
+                        .returnType());
     }
 }

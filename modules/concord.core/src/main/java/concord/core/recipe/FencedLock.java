@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Adapts a distributed lock to the JDK's interface: reentrant, and owned by the thread that
-/// acquired it.
-final class ThreadLock implements java.util.concurrent.locks.Lock {
+/// A distributed lock with the JDK's interface: reentrant, and owned by the thread that acquired
+/// it. See [Lock#forThreads].
+public final class FencedLock implements java.util.concurrent.locks.Lock {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
@@ -23,10 +23,31 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
     @SuppressWarnings("ThreadLocalUsage") // one per lock, and removed by the last unlock
     private final ThreadLocal<Hold> hold = new ThreadLocal<>();
 
-    private record Hold(ThreadLock of, Lock.Held held) {}
+    private record Hold(FencedLock of, Lock.Held held) {}
 
-    ThreadLock(Lock lock) {
+    FencedLock(Lock lock) {
         this.lock = lock;
+    }
+
+    /// Returns the fencing token of this thread's hold, which is greater than that of every
+    /// previous holder.
+    ///
+    /// @throws IllegalMonitorStateException if this thread has not locked it
+    public long token() {
+        requireOwner();
+        return hold.get().held().token();
+    }
+
+    /// Returns whether this thread has locked it and has not lost it, with the guarantees of
+    /// [Lock.Held#isHeld].
+    public boolean isHeld() {
+        return threads.isHeldByCurrentThread() && hold.get().held().isHeld();
+    }
+
+    private void requireOwner() {
+        if (!threads.isHeldByCurrentThread()) {
+            throw new IllegalMonitorStateException("this thread does not hold the lock");
+        }
     }
 
     @Override
@@ -102,9 +123,7 @@ final class ThreadLock implements java.util.concurrent.locks.Lock {
 
     @Override
     public void unlock() {
-        if (!threads.isHeldByCurrentThread()) {
-            throw new IllegalMonitorStateException("this thread does not hold the lock");
-        }
+        requireOwner();
         boolean lost = false;
         if (threads.getHoldCount() == 1) {
             Lock.Held last = hold.get().held();

@@ -1,0 +1,12 @@
+package concord.core.recipe;
+
+/// Work that only a leader may do. Its thread is interrupted when the leadership ends.
+@FunctionalInterface
+public interface LeaderWork {
+
+    /// Does the work.
+    ///
+    /// @param token the fencing token of the leadership
+    /// @throws InterruptedException if it stops because it was interrupted
+    void run(long token) throws InterruptedException;
+}

@@ -1,0 +1,125 @@
+package concord.core.recipe;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import concord.core.ConcordException;
+import concord.core.recipe.Election.Leadership;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// One leadership of a candidate, with the threads that work under it.
+final class Term {
+
+    private final Leadership leadership;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    /// A thread appears once for each nested call.
+    private final List<Thread> workers = new ArrayList<>();
+
+    private volatile boolean ended;
+
+    Term(Leadership leadership) {
+        this.leadership = leadership;
+    }
+
+    long token() {
+        return leadership.token();
+    }
+
+    boolean isValid() {
+        return !ended && leadership.isHeld();
+    }
+
+    /// Runs work on this thread, which [#end] interrupts.
+    ///
+    /// @return false if the term had ended, so that the work did not start
+    boolean run(LeaderWork work) {
+        if (!enter()) {
+            return false;
+        }
+        try {
+            work.run(token());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ConcordException e) {
+            // The store reports an interrupt as a failure, with the flag still set.
+            if (!ended || !Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+        } finally {
+            leave();
+        }
+        return true;
+    }
+
+    private boolean enter() {
+        lock.lock();
+        try {
+            return isValid() && workers.add(Thread.currentThread());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void leave() {
+        lock.lock();
+        try {
+            workers.remove(Thread.currentThread());
+            if (ended && !workers.contains(Thread.currentThread())) {
+                Thread.interrupted(); // it was meant for the work, not for its caller
+            }
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Admits no more work, and interrupts the work in progress.
+    void end() {
+        lock.lock();
+        try {
+            if (!ended) {
+                ended = true;
+                workers.forEach(Thread::interrupt);
+                changed.signalAll();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void awaitEnd() throws InterruptedException {
+        lock.lock();
+        try {
+            while (!ended) {
+                changed.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Waits for the work in progress, and ignores interrupts.
+    ///
+    /// @return the names of the threads that still work after the limit
+    List<String> awaitWorkers(Duration limit) {
+        long deadline = QueueEntry.deadline(limit);
+        lock.lock();
+        try {
+            while (!workers.isEmpty() && deadline - System.nanoTime() > 0) {
+                try {
+                    changed.await(deadline - System.nanoTime(), NANOSECONDS);
+                } catch (InterruptedException e) {
+                    // a candidacy that closes must wait for its work too
+                }
+            }
+            return workers.stream().map(Thread::getName).toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
