@@ -37,6 +37,8 @@
     <module>modules/concord.multicast</module>
     <module>modules/concord.etcd</module>
     <module>modules/concord.console</module>
+    <module>modules/concord.shedlock</module>
+    <module>modules/concord.openfeature</module>
     <module>modules/client-all</module>
     <module>modules/spring-boot-starter</module>
   </modules>
@@ -67,6 +69,8 @@
     <perfmark.version>0.27.0</perfmark.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <jackson.version>2.22.4</jackson.version>
+    <openfeature.version>1.22.0</openfeature.version>
+    <shedlock.version>7.10.1</shedlock.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- tests/bench/ only -->
     <jmh.version>1.37</jmh.version>

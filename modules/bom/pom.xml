@@ -73,6 +73,16 @@
       </dependency>
       <dependency>
         <groupId>dev.concord</groupId>
+        <artifactId>concord-shedlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
+        <artifactId>concord-openfeature</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
         <artifactId>concord-console</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -166,6 +176,11 @@
       <dependency>
         <groupId>dev.concord</groupId>
         <artifactId>thirdparty-simpleclient</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
+        <artifactId>thirdparty-openfeature</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

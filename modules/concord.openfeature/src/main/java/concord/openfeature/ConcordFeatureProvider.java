@@ -1,0 +1,187 @@
+package concord.openfeature;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.ConcordException;
+import concord.core.Store;
+import concord.core.recipe.ConfigValues;
+import concord.core.recipe.LiveConfig;
+import dev.openfeature.sdk.ErrorCode;
+import dev.openfeature.sdk.EvaluationContext;
+import dev.openfeature.sdk.EventProvider;
+import dev.openfeature.sdk.ImmutableStructure;
+import dev.openfeature.sdk.Metadata;
+import dev.openfeature.sdk.ProviderEvaluation;
+import dev.openfeature.sdk.ProviderEventDetails;
+import dev.openfeature.sdk.Reason;
+import dev.openfeature.sdk.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An OpenFeature provider in which a flag is a key under a prefix. Evaluations read a local copy,
+/// and ignore their context: there are no targeting rules.
+///
+/// ```java
+/// OpenFeatureAPI.getInstance().setProviderAndWait(new ConcordFeatureProvider(store, "flags/"));
+/// ```
+public final class ConcordFeatureProvider extends EventProvider {
+
+    private final Store store;
+    private final List<String> prefixes;
+    private volatile Map<String, JsonNode> flags = Map.of();
+    private volatile boolean failed;
+    private volatile @Nullable LiveConfig<Map<String, JsonNode>> live;
+
+    /// Creates a provider, which reads the flags when OpenFeature initializes it.
+    ///
+    /// @param prefixes the prefixes of the flags; later ones override earlier ones
+    public ConcordFeatureProvider(Store store, String... prefixes) {
+        this.store = store;
+        this.prefixes = List.of(prefixes);
+    }
+
+    @Override
+    public Metadata getMetadata() {
+        return () -> "concord";
+    }
+
+    /// Reads the flags and follows them. If the store does not answer, this throws, and the
+    /// provider serves the flags as soon as it does.
+    @Override
+    public void initialize(EvaluationContext context) {
+        try {
+            var read = LiveConfig.follow(store, ConcordFeatureProvider::flags, prefixes);
+            flags = read.get();
+            follow(read);
+        } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
+            failed = true;
+            follow(LiveConfig.followEventually(store, ConcordFeatureProvider::flags, prefixes));
+            throw e;
+        }
+    }
+
+    private static Map<String, JsonNode> flags(ConfigValues values) {
+        Map<String, JsonNode> flags = new HashMap<>();
+        values.values().forEach((name, value) -> flags.put(name, value.json()));
+        return flags;
+    }
+
+    private void follow(LiveConfig<Map<String, JsonNode>> config) {
+        live = config;
+        config.subscribe(this::replace);
+    }
+
+    private void replace(Map<String, JsonNode> next) {
+        Map<String, JsonNode> last = flags;
+        flags = next;
+        List<String> changed =
+                Stream.concat(last.keySet().stream(), next.keySet().stream())
+                        .filter(name -> !Objects.equals(last.get(name), next.get(name)))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        if (!changed.isEmpty()) {
+            if (failed) {
+                failed = false;
+                emitProviderReady(ProviderEventDetails.builder().build());
+            }
+            emitProviderConfigurationChanged(
+                    ProviderEventDetails.builder().flagsChanged(changed).build());
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        var config = live;
+        if (config != null) {
+            config.close();
+        }
+        super.shutdown();
+    }
+
+    @Override
+    public ProviderEvaluation<Boolean> getBooleanEvaluation(
+            String name, Boolean fallback, EvaluationContext context) {
+        return evaluate(name, fallback, "a boolean", JsonNode::isBoolean, JsonNode::booleanValue);
+    }
+
+    @Override
+    public ProviderEvaluation<String> getStringEvaluation(
+            String name, String fallback, EvaluationContext context) {
+        return evaluate(name, fallback, "a string", JsonNode::isTextual, JsonNode::textValue);
+    }
+
+    @Override
+    public ProviderEvaluation<Integer> getIntegerEvaluation(
+            String name, Integer fallback, EvaluationContext context) {
+        return evaluate(name, fallback, "an int", JsonNode::isInt, JsonNode::intValue);
+    }
+
+    @Override
+    public ProviderEvaluation<Long> getLongEvaluation(
+            String name, Long fallback, EvaluationContext context) {
+        return evaluate(
+                name, fallback, "a long", it -> it.isInt() || it.isLong(), JsonNode::longValue);
+    }
+
+    @Override
+    public ProviderEvaluation<Double> getDoubleEvaluation(
+            String name, Double fallback, EvaluationContext context) {
+        return evaluate(name, fallback, "a number", JsonNode::isNumber, JsonNode::doubleValue);
+    }
+
+    @Override
+    public ProviderEvaluation<Value> getObjectEvaluation(
+            String name, Value fallback, EvaluationContext context) {
+        return evaluate(name, fallback, "JSON", any -> true, ConcordFeatureProvider::value);
+    }
+
+    private <T> ProviderEvaluation<T> evaluate(
+            String name,
+            T fallback,
+            String type,
+            Predicate<JsonNode> fits,
+            Function<JsonNode, T> read) {
+        JsonNode flag = flags.get(name);
+        var result = ProviderEvaluation.<T>builder();
+        if (flag != null && fits.test(flag)) {
+            return result.value(read.apply(flag)).reason(Reason.STATIC.name()).build();
+        }
+        return result.value(fallback)
+                .reason(Reason.ERROR.name())
+                .errorCode(flag == null ? ErrorCode.FLAG_NOT_FOUND : ErrorCode.TYPE_MISMATCH)
+                .errorMessage(
+                        "the flag '%s' is not %s"
+                                .formatted(name, flag == null ? "under " + prefixes : type))
+                .build();
+    }
+
+    private static Value value(JsonNode json) {
+        if (json.isObject()) {
+            Map<String, Value> fields = new HashMap<>();
+            json.properties().forEach(it -> fields.put(it.getKey(), value(it.getValue())));
+            return new Value(new ImmutableStructure(fields));
+        }
+        if (json.isArray()) {
+            List<Value> elements = new ArrayList<>();
+            json.forEach(it -> elements.add(value(it)));
+            return new Value(elements);
+        }
+        if (json.isInt()) {
+            return new Value(json.intValue());
+        }
+        if (json.isNumber()) {
+            return json.isLong() ? new Value(json.longValue()) : new Value(json.doubleValue());
+        }
+        if (json.isBoolean()) {
+            return new Value(json.booleanValue());
+        }
+        return json.isNull() ? new Value() : new Value(json.asText());
+    }
+}
