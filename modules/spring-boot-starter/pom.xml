@@ -12,13 +12,13 @@
 
   <artifactId>concord-spring-boot-starter</artifactId>
   <name>Concord for Spring Boot</name>
-  <description>A store as a bean, with health, metrics, locks and a cache</description>
+  <description>A store as a bean, with a leader, live configuration, locks, a cache, health and metrics</description>
 
   <properties>
     <!-- No warnings about annotations whose classes are optional. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <spring.boot.version>4.2.0</spring.boot.version>
-    <shedlock.version>7.10.1</shedlock.version>
+    <spring.cloud.version>5.1.0</spring.cloud.version>
   </properties>
 
   <dependencyManagement>
@@ -49,6 +49,10 @@
       <artifactId>concord-client-all</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-shedlock</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
     </dependency>
@@ -74,6 +78,17 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-context</artifactId>
+      <version>${spring.cloud.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version>
@@ -82,6 +97,11 @@
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-web</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -101,9 +121,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-    </plugins>
-  </build>
 </project>

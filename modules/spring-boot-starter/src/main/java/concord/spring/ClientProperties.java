@@ -1,5 +1,7 @@
 package concord.spring;
 
+import concord.client.Client;
+import concord.core.ConcordException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,4 +27,27 @@ public record ClientProperties(
         @DefaultValue("5s") Duration timeout) {
 
     static final String PREFIX = "concord.client";
+
+    Client connect() {
+        if (endpoints.isEmpty()) {
+            throw new ConcordException.InvalidRequest(
+                    "concord.client.endpoints is not set; set it to the servers' URLs, or remove all"
+                            + " concord.client properties to embed a member");
+        }
+        if ((certificate == null) != (key == null)) {
+            throw new ConcordException.InvalidRequest(
+                    "concord.client.certificate and concord.client.key must be set together");
+        }
+        Client.Builder client = Client.builder(String.join(",", endpoints)).timeout(timeout);
+        if (token != null) {
+            client.token(token);
+        }
+        if (authority != null) {
+            client.authority(authority);
+        }
+        if (certificate != null && key != null) {
+            client.certificate(certificate, key);
+        }
+        return client.connect();
+    }
 }

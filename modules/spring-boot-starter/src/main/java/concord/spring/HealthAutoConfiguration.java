@@ -26,17 +26,22 @@ public class HealthAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "concordHealthIndicator")
     HealthIndicator concordHealthIndicator(
-            ObjectProvider<Concord> member, ObjectProvider<Client> client) {
-        return new StatusHealth(ClusterView.of(member, client));
+            ObjectProvider<Concord> member,
+            ObjectProvider<Client> client,
+            ObjectProvider<PrivateLocks> locks) {
+        return new StatusHealth(
+                ClusterView.of(member, client), locks.getIfAvailable(PrivateLocks::new));
     }
 
     private static final class StatusHealth extends AbstractHealthIndicator {
 
         private final ClusterView view;
+        private final PrivateLocks locks;
 
-        StatusHealth(ClusterView view) {
+        StatusHealth(ClusterView view, PrivateLocks locks) {
             super("cannot read the status of the store");
             this.view = view;
+            this.locks = locks;
         }
 
         @Override
@@ -48,6 +53,7 @@ public class HealthAutoConfiguration {
                 health.outOfService();
             }
             health.withDetails(ClusterView.details(status, view.quorum().get()));
+            locks.warning().ifPresent(warning -> health.withDetail("warning", warning));
         }
     }
 }

@@ -21,6 +21,12 @@ public class LocksAutoConfiguration {
     /// Called by Spring.
     public LocksAutoConfiguration() {}
 
+    static Duration ttl(Environment environment) {
+        return Binder.get(environment)
+                .bind("concord.locks.ttl", Duration.class)
+                .orElse(DEFAULT_TTL);
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LockRegistry.class)
     static class OfIntegration {
@@ -28,11 +34,7 @@ public class LocksAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(LockRegistry.class)
         StoreLockRegistry concordLockRegistry(Store store, Environment environment) {
-            return new StoreLockRegistry(
-                    store,
-                    Binder.get(environment)
-                            .bind("concord.locks.ttl", Duration.class)
-                            .orElse(DEFAULT_TTL));
+            return new StoreLockRegistry(store, ttl(environment));
         }
     }
 

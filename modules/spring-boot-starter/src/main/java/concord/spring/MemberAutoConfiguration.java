@@ -2,11 +2,9 @@ package concord.spring;
 
 import concord.client.Client;
 import concord.core.Concord;
-import concord.core.Settings;
 import concord.core.Store;
 import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Observer;
-import concord.core.spi.Surroundings;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -16,7 +14,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.TaskScheduler;
@@ -32,18 +29,23 @@ public class MemberAutoConfiguration {
     public MemberAutoConfiguration() {}
 
     @Bean
+    PrivateLocks concordPrivateLocks() {
+        return new PrivateLocks();
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     Concord concord(
             Environment environment,
             ObjectProvider<Observer> observers,
-            Optional<MemberDiscovery> discovery) {
-        Settings settings = MemberProperties.of(environment);
-        List<Observer> all = observers.orderedStream().toList();
-        return Binder.get(environment).bind("concord.in-memory", Boolean.class).orElse(false)
-                ? Concord.inMemory(settings, all, Surroundings.REAL)
-                : discovery
-                        .map(it -> Concord.open(settings, all, it))
-                        .orElseGet(() -> Concord.open(settings, all));
+            Optional<MemberDiscovery> discovery,
+            PrivateLocks locks,
+            Optional<EarlyStore> early) {
+        List<Observer> all =
+                Stream.concat(observers.orderedStream(), locks.observer(environment).stream())
+                        .toList();
+        return early.map(it -> it.member(all))
+                .orElseGet(() -> MemberProperties.open(environment, all, discovery));
     }
 
     @Bean

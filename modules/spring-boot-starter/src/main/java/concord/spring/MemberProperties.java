@@ -1,9 +1,17 @@
 package concord.spring;
 
+import static java.lang.System.Logger.Level.INFO;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.spi.MemberDiscovery;
+import concord.core.spi.Observer;
+import concord.core.spi.Surroundings;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -11,18 +19,73 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
 
-/// Binds a member's settings from the application properties prefixed with `concord.`.
+/// Opens the member that the application properties prefixed with `concord.` describe.
 final class MemberProperties {
 
     private static final String PREFIX = "concord";
 
     /// The properties under the prefix that are not member settings.
     private static final List<ConfigurationPropertyName> OTHERS =
-            Stream.of("client", "in-memory", "readiness", "cache.ttl", "locks.ttl")
+            Stream.of(
+                            "client",
+                            "in-memory",
+                            "single-instance",
+                            "serve",
+                            "readiness",
+                            "cache.ttl",
+                            "locks.ttl",
+                            "leader.enabled",
+                            "leader.role",
+                            "config.timeout")
                     .map(MemberProperties::name)
                     .toList();
 
     private MemberProperties() {}
+
+    static Concord open(
+            Environment environment,
+            List<Observer> observers,
+            Optional<MemberDiscovery> discovery) {
+        Settings settings = of(environment);
+        boolean serves = isOn(environment, "serve");
+        Concord member =
+                isOn(environment, "in-memory")
+                        ? Concord.inMemory(settings, observers, Surroundings.REAL)
+                        : durable(settings, observers, discovery);
+        try {
+            if (serves) {
+                System.getLogger("concord").log(INFO, "Concord listens on " + member.serve());
+            }
+            return member;
+        } catch (RuntimeException e) {
+            member.close();
+            throw e;
+        }
+    }
+
+    private static Concord durable(
+            Settings settings, List<Observer> observers, Optional<MemberDiscovery> discovery) {
+        try {
+            return discovery
+                    .map(it -> Concord.open(settings, observers, it))
+                    .orElseGet(() -> Concord.open(settings, observers));
+        } catch (ConcordException.OpenFailed e) {
+            if (!String.valueOf(e.getMessage()).contains("another member in this process")) {
+                throw e;
+            }
+            // Without the cause, which a test report would show instead.
+            throw new ConcordException.OpenFailed(
+                    e.getMessage()
+                            + ". In tests, where Spring keeps several contexts open, set"
+                            + " concord.in-memory=true");
+        }
+    }
+
+    private static boolean isOn(Environment environment, String property) {
+        return Binder.get(environment)
+                .bind(name(property), Bindable.of(Boolean.class))
+                .orElse(false);
+    }
 
     /// @throws concord.core.ConcordException.InvalidRequest if a setting is unknown or invalid
     static Settings of(Environment environment) {

@@ -21,7 +21,10 @@ final class OnClientProperties implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        Environment environment = context.getEnvironment();
+        return areSet(context.getEnvironment());
+    }
+
+    static boolean areSet(Environment environment) {
         return Stream.concat(
                         PropertyNames.withoutVariables(environment),
                         PropertyNames.ofVariables(environment).filter(name -> !isServiceLink(name)))

@@ -2,6 +2,7 @@ package concord.spring;
 
 import concord.core.Condition;
 import concord.core.Entry;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Query;
 import concord.core.Store;
@@ -11,14 +12,26 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.core.serializer.support.SerializationDelegate;
+import org.springframework.util.ReflectionUtils;
 
-/// A cache shared by all application instances, stored under `cache/NAME/`. Keys are identified by
-/// their string form; values use Java serialization.
+/// A cache shared by all application instances, stored under `cache/NAME/`. Values use Java
+/// serialization.
 final class StoreCache extends AbstractValueAdaptingCache {
+
+    /// The store's own threads must not deserialize, or run an application's continuations.
+    private static final Executor BACKGROUND =
+            task -> Thread.ofVirtual().name("concord-cache").start(task);
 
     private final String name;
     private final String prefix;
@@ -26,6 +39,10 @@ final class StoreCache extends AbstractValueAdaptingCache {
     private final Duration ttl;
     private final SerializationDelegate serializer =
             new SerializationDelegate(Thread.currentThread().getContextClassLoader());
+
+    /// The loads in progress in this process, by the key in the store.
+    private final Map<String, CompletableFuture<@Nullable Object>> loads =
+            new ConcurrentHashMap<>();
 
     StoreCache(String name, Store store, Duration ttl) {
         super(true);
@@ -48,7 +65,7 @@ final class StoreCache extends AbstractValueAdaptingCache {
 
     @Override
     protected @Nullable Object lookup(Object key) {
-        return store.get(prefix + key).map(this::read).orElse(null);
+        return store.get(CacheKeys.of(prefix, key)).map(this::read).orElse(null);
     }
 
     @Override
@@ -58,24 +75,90 @@ final class StoreCache extends AbstractValueAdaptingCache {
         if (cached != null) {
             return (T) cached.get();
         }
-        T loaded;
         try {
-            loaded = loader.call();
+            return (T)
+                    once(
+                                    key,
+                                    () -> CompletableFuture.completedFuture(call(key, loader)),
+                                    Runnable::run)
+                            .join();
+        } catch (CompletionException e) {
+            ReflectionUtils.rethrowRuntimeException(Objects.requireNonNull(e.getCause()));
+            throw e;
+        }
+    }
+
+    private static <T> T call(Object key, Callable<T> loader) {
+        try {
+            return loader.call();
         } catch (Exception e) {
             throw new ValueRetrievalException(key, loader, e);
         }
-        put(key, loaded);
-        return loaded;
+    }
+
+    @Override
+    public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
+        return CompletableFuture.<@Nullable ValueWrapper>supplyAsync(() -> get(key), BACKGROUND);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the caller stored a T under this key
+    public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+        return (CompletableFuture<T>) once(key, loader, BACKGROUND).copy();
+    }
+
+    /// Joins the load of a key that is in progress, or begins one.
+    ///
+    /// @param executor runs the calls of the store, and the loader
+    private CompletableFuture<@Nullable Object> once(
+            Object key, Supplier<? extends CompletableFuture<?>> loader, Executor executor) {
+        String stored = CacheKeys.of(prefix, key);
+        CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
+        CompletableFuture<@Nullable Object> other = loads.putIfAbsent(stored, own);
+        if (other != null) {
+            return other;
+        }
+        var unused =
+                CompletableFuture.completedFuture(key)
+                        .thenComposeAsync(it -> load(it, loader, executor), executor)
+                        .whenComplete((value, failure) -> {
+                            loads.remove(stored);
+                            if (failure == null) {
+                                own.complete(value);
+                            } else {
+                                own.completeExceptionally(failure);
+                            }
+                        });
+        return own;
+    }
+
+    private CompletableFuture<@Nullable Object> load(
+            Object key, Supplier<? extends CompletableFuture<?>> loader, Executor executor) {
+        ValueWrapper cached = get(key); // the previous load may just have ended
+        if (cached != null) {
+            return CompletableFuture.<@Nullable Object>completedFuture(cached.get());
+        }
+        return loader.get()
+                .<@Nullable Object>thenApplyAsync(
+                        value -> {
+                            put(key, value);
+                            return value;
+                        },
+                        executor);
     }
 
     @Override
     public void put(Object key, @Nullable Object value) {
-        store.put(entry(key, value));
+        store.put(CacheKeys.of(prefix, key), serialized(value), Lifetime.ttl(ttl));
     }
 
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        while (!store.put(entry(key, value).when(Condition.ABSENT)).done()) {
+        Put put =
+                Put.of(CacheKeys.of(prefix, key), serialized(value))
+                        .ttl(ttl)
+                        .when(Condition.ABSENT);
+        while (!store.put(put).done()) {
             ValueWrapper earlier = get(key);
             if (earlier != null) {
                 return earlier;
@@ -86,12 +169,12 @@ final class StoreCache extends AbstractValueAdaptingCache {
 
     @Override
     public void evict(Object key) {
-        store.delete(prefix + key);
+        store.delete(CacheKeys.of(prefix, key));
     }
 
     @Override
     public boolean evictIfPresent(Object key) {
-        return store.delete(prefix + key).existed();
+        return store.delete(CacheKeys.of(prefix, key)).existed();
     }
 
     @Override
@@ -104,14 +187,14 @@ final class StoreCache extends AbstractValueAdaptingCache {
         return store.deleteWhere(Query.withPrefix(prefix)) > 0;
     }
 
-    private Put entry(Object key, @Nullable Object value) {
+    private Value serialized(@Nullable Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             serializer.serialize(toStoreValue(value), bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Put.of(prefix + key, Value.raw(bytes.toByteArray())).ttl(ttl);
+        return Value.raw(bytes.toByteArray());
     }
 
     private Object read(Entry entry) {

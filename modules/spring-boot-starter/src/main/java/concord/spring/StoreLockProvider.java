@@ -1,75 +1,24 @@
 package concord.spring;
 
-import concord.core.Condition;
-import concord.core.Delete;
-import concord.core.Key;
-import concord.core.Put;
 import concord.core.Store;
-import concord.core.Value;
-import concord.core.Written;
-import java.time.Duration;
-import java.time.Instant;
+import concord.shedlock.ConcordLockProvider;
 import java.util.Optional;
-import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/// A ShedLock provider that stores one key with a TTL per scheduled task, under `shedlock/`.
+/// The starter's ShedLock provider, which is a [ConcordLockProvider] under its released name.
 public final class StoreLockProvider implements LockProvider {
 
-    private final Store store;
+    private final LockProvider provider;
 
     /// Creates a provider whose locks are shared by all users of the store.
     public StoreLockProvider(Store store) {
-        this.store = store;
+        this.provider = new ConcordLockProvider(store);
     }
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        return lock(configuration, Condition.ABSENT);
-    }
-
-    private Optional<SimpleLock> lock(LockConfiguration configuration, Condition condition) {
-        Key key = Key.of("shedlock/" + configuration.getName());
-        Written written =
-                store.put(
-                        Put.of(key, Value.of(Instant.now().toString()))
-                                .ttl(configuration.getLockAtMostFor())
-                                .when(condition));
-        return written.done()
-                ? Optional.of(new Held(configuration, key, written.revision()))
-                : Optional.empty();
-    }
-
-    private final class Held extends AbstractSimpleLock {
-
-        private final Key key;
-        private final long revision;
-
-        Held(LockConfiguration configuration, Key key, long revision) {
-            super(configuration);
-            this.key = key;
-            this.revision = revision;
-        }
-
-        /// Releases the lock now, or when its minimum hold time ends. An expired lock is left
-        /// alone, because it may have a new owner.
-        @Override
-        protected void doUnlock() {
-            Condition own = Condition.modRevision(revision);
-            Duration left =
-                    Duration.between(Instant.now(), lockConfiguration.getLockAtLeastUntil());
-            if (left.isPositive()) {
-                store.put(Put.of(key, Value.of("done")).ttl(left).when(own));
-            } else {
-                store.delete(Delete.of(key).when(own));
-            }
-        }
-
-        @Override
-        protected Optional<SimpleLock> doExtend(LockConfiguration longer) {
-            return lock(longer, Condition.modRevision(revision));
-        }
+        return provider.lock(configuration);
     }
 }

@@ -1,6 +1,7 @@
 package concord.spring;
 
 import concord.core.Store;
+import concord.core.recipe.FencedLock;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ public final class StoreLockRegistry implements LockRegistry<Lock> {
 
     /// One lock instance per key for as long as it is referenced, which reentrancy requires. The
     /// thread that holds a lock refers to it.
-    private final Map<String, WeakReference<Lock>> locks = new HashMap<>();
+    private final Map<String, WeakReference<FencedLock>> locks = new HashMap<>();
 
     private int clearedAt = FIRST_CLEARED;
 
@@ -30,11 +31,12 @@ public final class StoreLockRegistry implements LockRegistry<Lock> {
         this.ttl = ttl;
     }
 
+    /// Returns the lock for a key, which also tells its fencing token and whether it is still held.
     @Override
-    public synchronized Lock obtain(Object lockKey) {
+    public synchronized FencedLock obtain(Object lockKey) {
         String name = lockKey.toString();
-        WeakReference<Lock> known = locks.get(name);
-        Lock lock = known == null ? null : known.get();
+        WeakReference<FencedLock> known = locks.get(name);
+        FencedLock lock = known == null ? null : known.get();
         if (lock == null) {
             lock = new concord.core.recipe.Lock(store, name, ttl).forThreads();
             locks.put(name, new WeakReference<>(lock));

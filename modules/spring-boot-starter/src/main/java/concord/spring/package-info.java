@@ -1,5 +1,5 @@
-/// Spring Boot auto-configuration: a `Store` bean, with adapters for health, metrics, locks and
-/// caching.
+/// Spring Boot auto-configuration: a `Store` bean, with a leader, live configuration, locks, a
+/// cache, health and metrics.
 @NullMarked
 package concord.spring;
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
-import concord.core.Put;
+import concord.core.Lifetime;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
@@ -88,7 +88,8 @@ class LockRegistryTest {
     @Test
     void aKeyWithASlashBlocksOnlyItselfAndIsStoredAsRelease01StoresIt() {
         long lease = store.leases().grant(TTL).id();
-        store.put(Put.of("locks/orders/1/%016x".formatted(lease), Value.json("null")).lease(lease));
+        store.put(
+                "locks/orders/1/%016x".formatted(lease), Value.json("null"), Lifetime.lease(lease));
         assertFalse(registry.obtain("orders/1").tryLock());
         assertTrue(registry.obtain("orders").tryLock());
         registry.obtain("orders").unlock();

@@ -33,6 +33,7 @@ class MetadataTest {
         ObjectNode metadata = MAPPER.createObjectNode();
         ArrayNode all = metadata.putArray("properties");
         String text = "java.lang.String";
+        String flag = "java.lang.Boolean";
         String time = "java.time.Duration";
         String file = "java.nio.file.Path";
         add(
@@ -54,13 +55,13 @@ class MetadataTest {
         add(
                 all,
                 "concord.in-memory",
-                "java.lang.Boolean",
+                flag,
                 "Whether the store is kept in memory only, as in tests.",
                 "false");
         add(
                 all,
                 "concord.readiness",
-                "java.lang.Boolean",
+                flag,
                 "Whether the application is ready only while its member is.",
                 "true");
         add(
@@ -69,6 +70,36 @@ class MetadataTest {
                 time,
                 "How long a lock stays locked after its holder's process has died.",
                 "15s");
+        add(
+                all,
+                "concord.single-instance",
+                flag,
+                "Declares that only one instance ever runs, so that a standalone member may hand out locks without a warning.",
+                "false");
+        add(
+                all,
+                "concord.serve",
+                flag,
+                "Whether the member serves HTTP and gRPC; needs concord-web.",
+                "false");
+        add(
+                all,
+                "concord.leader.enabled",
+                flag,
+                "Whether the instance campaigns even if no bean uses the Leader, as for listeners of its events.",
+                "false");
+        add(
+                all,
+                "concord.leader.role",
+                text,
+                "The name of the election; defaults to spring.application.name.",
+                "");
+        add(
+                all,
+                "concord.config.timeout",
+                time,
+                "How long the start waits for the configuration that it imports.",
+                "1m");
         add(all, "concord.cache.ttl", time, "How long entries of Spring's cache live.", "");
         Settings.known()
                 .forEach(setting ->

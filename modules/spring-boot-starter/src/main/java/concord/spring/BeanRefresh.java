@@ -1,0 +1,43 @@
+package concord.spring;
+
+import java.util.Set;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.cloud.logging.LoggingRebinder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/// Lets Spring Cloud bind beans again. It is loaded only if the application has that library.
+///
+/// Spring Cloud's own refresh would also read every file and remote source again.
+final class BeanRefresh {
+
+    private BeanRefresh() {}
+
+    /// Spring set the log levels before the import was read.
+    static void applyLogLevels(ApplicationContext context, Set<String> imported) {
+        if (imported.stream().anyMatch(name -> name.startsWith("logging.level."))) {
+            context.getBeanProvider(LoggingRebinder.class)
+                    .ifAvailable(it ->
+                            it.onApplicationEvent(new EnvironmentChangeEvent(context, imported)));
+        }
+    }
+
+    /// Rebinds the `@ConfigurationProperties` beans and replaces the `@RefreshScope` beans.
+    ///
+    /// The latter are created at once, not at their next use. A value that does not fit then fails
+    /// here, and no bean is half bound when the next change arrives.
+    static void refresh(ConfigurableApplicationContext context, Set<String> changed) {
+        context.publishEvent(new EnvironmentChangeEvent(context, changed));
+        context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll);
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        for (String name : beans.getBeanDefinitionNames()) {
+            BeanDefinition definition = beans.getBeanDefinition(name);
+            if ("refresh".equals(definition.getScope()) && !definition.isLazyInit()) {
+                beans.getBean(name);
+            }
+        }
+    }
+}

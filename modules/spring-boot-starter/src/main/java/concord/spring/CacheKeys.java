@@ -1,0 +1,127 @@
+package concord.spring;
+
+import concord.core.ConcordException;
+import concord.core.Key;
+import java.io.Serializable;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.SerializationUtils;
+
+/// Turns the keys of a cache into keys of the store, so that different ones stay different.
+///
+/// A key keeps its `toString` form wherever that is unambiguous, because instances with the starter
+/// 0.1.0 share the entries.
+final class CacheKeys {
+
+    private static final String DIGEST = "sha256:";
+
+    /// Text that would pass for a key of another kind.
+    private static final Pattern RESERVED = Pattern.compile("\\\\|\\[|SimpleKey \\[|" + DIGEST);
+
+    /// Characters that would pass for the end of a part.
+    private static final Pattern SEPARATOR = Pattern.compile("[\\\\,=\\[\\]{}]|^(?=null$)|^$");
+
+    private CacheKeys() {}
+
+    /// Returns the prefix followed by the key, or by its hash if that would be no valid key.
+    static String of(String prefix, Object key) {
+        String text = key instanceof CharSequence ? key.toString() : whole(key);
+        if (key instanceof CharSequence && RESERVED.matcher(text).lookingAt()) {
+            text = "\\" + text;
+        }
+        try {
+            return Key.of(prefix + text).text().orElseThrow();
+        } catch (ConcordException.InvalidKey e) {
+            ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
+            chars.asCharBuffer().put(text);
+            return prefix + digest(chars.array());
+        }
+    }
+
+    private static String whole(Object key) {
+        return composite(key).orElseGet(() -> simple(key));
+    }
+
+    private static String part(@Nullable Object part) {
+        return part == null
+                ? "null"
+                : composite(part)
+                        .orElseGet(() -> SEPARATOR.matcher(simple(part)).replaceAll("\\\\$0"));
+    }
+
+    private static Optional<String> composite(Object key) {
+        return Optional.ofNullable(
+                switch (key) {
+                    case SimpleKey arguments -> "SimpleKey " + part(field(arguments, "params"));
+                    case Collection<?> all -> join("[", all.stream().map(CacheKeys::part), "]");
+                    case Map<?, ?> map ->
+                            join(
+                                    "{",
+                                    map.entrySet().stream()
+                                            .map(it ->
+                                                    part(it.getKey()) + "=" + part(it.getValue())),
+                                    "}");
+                    case Optional<?> optional ->
+                            optional.map(it -> "Optional[" + part(it) + "]")
+                                    .orElse("Optional.empty");
+                    case Record record ->
+                            join(
+                                    record.getClass().getSimpleName() + "[",
+                                    Stream.of(record.getClass().getRecordComponents())
+                                            .map(it ->
+                                                    it.getName()
+                                                            + "="
+                                                            + part(field(record, it.getName()))),
+                                    "]");
+                    default ->
+                            key.getClass().isArray()
+                                    ? part(Arrays.asList(ObjectUtils.toObjectArray(key)))
+                                    : null;
+                });
+    }
+
+    private static String join(String open, Stream<String> parts, String close) {
+        return parts.collect(Collectors.joining(", ", open, close));
+    }
+
+    private static @Nullable Object field(Object owner, String name) {
+        return new DirectFieldAccessor(owner).getPropertyValue(name);
+    }
+
+    /// The inherited `toString` shows only a hash code, which different keys may share.
+    private static String simple(Object key) {
+        String text = key.toString();
+        if (!text.equals(key.getClass().getName() + "@" + Integer.toHexString(key.hashCode()))) {
+            return text;
+        }
+        if (!(key instanceof Serializable)) {
+            throw new IllegalArgumentException(
+                    key.getClass().getName()
+                            + " cannot be a cache key: give it a toString that tells keys apart, or make it Serializable");
+        }
+        return digest(Objects.requireNonNull(SerializationUtils.serialize(key)));
+    }
+
+    private static String digest(byte[] bytes) {
+        try {
+            return DIGEST
+                    + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

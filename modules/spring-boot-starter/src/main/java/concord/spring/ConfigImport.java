@@ -1,0 +1,155 @@
+package concord.spring;
+
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
+
+import concord.core.ConcordException;
+import concord.core.Store;
+import concord.core.recipe.ConfigValues;
+import concord.core.recipe.LiveConfig;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.boot.context.event.ApplicationPreparedEvent;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+
+/// Reads the imported configuration, after Spring has prepared the environment and before it
+/// evaluates any condition or creates any bean.
+public final class ConfigImport implements ApplicationListener<ApplicationPreparedEvent> {
+
+    private static final System.Logger LOG = System.getLogger("concord");
+    private static final String TIMEOUT = "concord.config.timeout";
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final String SHARED = "application";
+    private static final ConfigurationPropertyName OWN = ConfigurationPropertyName.of("concord");
+
+    /// Called by Spring.
+    public ConfigImport() {}
+
+    @Override
+    public void onApplicationEvent(ApplicationPreparedEvent event) {
+        ConfigurableApplicationContext context = event.getApplicationContext();
+        ConfigurableEnvironment environment = context.getEnvironment();
+        List<ConfigLocation.Mark> marks =
+                environment.getPropertySources().stream()
+                        .filter(ConfigLocation.Mark.class::isInstance)
+                        .map(ConfigLocation.Mark.class::cast)
+                        .toList();
+        if (marks.size() > 1) {
+            throw new ConcordException.InvalidRequest(
+                    "spring.config.import has several concord: locations, %s; keep one"
+                            .formatted(marks.stream().map(it -> it.root).toList()));
+        }
+        // A child context shares the environment that its parent has filled.
+        if (!marks.isEmpty() && !environment.getPropertySources().contains(ConfigFollower.SOURCE)) {
+            load(marks.getFirst(), context);
+        }
+    }
+
+    private static void load(ConfigLocation.Mark mark, ConfigurableApplicationContext context) {
+        ConfigurableEnvironment environment = context.getEnvironment();
+        Duration timeout =
+                Binder.get(environment).bind(TIMEOUT, Duration.class).orElse(DEFAULT_TIMEOUT);
+        EarlyStore early = EarlyStore.open(environment, mark.bootstrap);
+        LiveConfig<Map<String, String>> config;
+        try {
+            config = follow(early.store(), mark.root, prefixes(mark.root, environment), timeout);
+        } catch (RuntimeException e) {
+            early.close();
+            throw e;
+        }
+        var beans = (DefaultSingletonBeanRegistry) context.getBeanFactory();
+        beans.registerSingleton("concordEarlyStore", early);
+        beans.registerSingleton(
+                "concordConfigFollower",
+                new ConfigFollower(config, mark.getName(), context, early));
+        // Also if the context fails before a bean has taken the store over.
+        beans.registerDisposableBean(
+                "concordEarlyStore",
+                () -> {
+                    config.close();
+                    early.close();
+                });
+    }
+
+    /// From the lowest precedence to the highest, as Spring orders its own files.
+    private static List<String> prefixes(ConfigLocation.Root root, Environment environment) {
+        List<String> names =
+                List.of(SHARED, environment.getProperty("spring.application.name", SHARED));
+        String[] active = environment.getActiveProfiles();
+        return Stream.concat(Stream.of(""), Stream.of(active).map(profile -> "," + profile))
+                .flatMap(profile -> names.stream().map(name -> root.prefix + name + profile + "/"))
+                .distinct()
+                .toList();
+    }
+
+    private static LiveConfig<Map<String, String>> follow(
+            Store store, ConfigLocation.Root root, List<String> prefixes, Duration timeout) {
+        long began = System.nanoTime();
+        for (boolean first = true; ; first = false) {
+            try {
+                var config = LiveConfig.follow(store, ConfigImport::properties, prefixes);
+                LOG.log(
+                        INFO,
+                        "Imported %d properties from %s".formatted(config.get().size(), prefixes));
+                return config;
+            } catch (ConcordException.Unavailable
+                    | ConcordException.Timeout
+                    | ConcordException.Overloaded e) {
+                String problem =
+                        "Cannot read the configuration under '%s': %s. "
+                                .formatted(root.prefix, e.getMessage());
+                if (root.isOptional) {
+                    LOG.log(
+                            WARNING,
+                            problem + "Starting without it; it applies once it can be read.");
+                    return LiveConfig.followEventually(store, ConfigImport::properties, prefixes);
+                }
+                if (Duration.ofNanos(System.nanoTime() - began).compareTo(timeout) > 0
+                        || Thread.currentThread().isInterrupted()) {
+                    throw new ConcordException.OpenFailed(
+                            problem
+                                    + "Start a majority of the members, raise "
+                                    + TIMEOUT
+                                    + ", or import optional:concord: to start without it",
+                            e);
+                }
+                if (first) {
+                    LOG.log(WARNING, problem + "Retrying for up to " + timeout.toSeconds() + " s.");
+                }
+                LockSupport.parkNanos(RETRY.toNanos());
+            }
+        }
+    }
+
+    /// Leaves out Concord's own properties, which have opened the store already, and all but the
+    /// last spelling of a name, since Spring would not prefer that one.
+    private static Map<String, String> properties(ConfigValues values) {
+        Map<String, String> properties = new LinkedHashMap<>(values.properties());
+        Set<ConfigurationPropertyName> seen = new HashSet<>();
+        for (String text : List.copyOf(properties.keySet()).reversed()) {
+            ConfigurationPropertyName name = ConfigurationPropertyName.adapt(text, '.');
+            if (PropertyNames.isWithin(OWN, name)) {
+                LOG.log(
+                        WARNING,
+                        text + " is ignored: Concord's own properties cannot come from the store.");
+                properties.remove(text);
+            } else if (!seen.add(name)) {
+                properties.remove(text);
+            }
+        }
+        return properties;
+    }
+}

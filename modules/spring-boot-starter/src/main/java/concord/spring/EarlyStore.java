@@ -1,0 +1,93 @@
+package concord.spring;
+
+import concord.client.Client;
+import concord.core.ClusterSettings;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Store;
+import concord.core.spi.MemberDiscovery;
+import concord.core.spi.Observer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.bootstrap.BootstrapContext;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/// The member or client that an import opens before any bean exists, and that a bean takes over.
+final class EarlyStore {
+
+    private final LateObservers observers = new LateObservers();
+    private @Nullable Concord member;
+    private @Nullable Client client;
+    private volatile boolean taken;
+
+    private EarlyStore() {}
+
+    static EarlyStore open(Environment environment, BootstrapContext bootstrap) {
+        EarlyStore early = new EarlyStore();
+        if (OnClientProperties.areSet(environment)) {
+            early.client =
+                    Binder.get(environment)
+                            .bindOrCreate(ClientProperties.PREFIX, ClientProperties.class)
+                            .connect();
+        } else {
+            early.member =
+                    MemberProperties.open(
+                            environment,
+                            List.of(early.observers),
+                            discovery(environment, bootstrap));
+        }
+        return early;
+    }
+
+    private static Optional<MemberDiscovery> discovery(
+            Environment environment, BootstrapContext bootstrap) {
+        if (MemberProperties.of(environment).get(ClusterSettings.DISCOVERY)
+                != ClusterSettings.Discovery.CUSTOM) {
+            return Optional.empty();
+        }
+        if (!bootstrap.isRegistered(MemberDiscovery.class)) {
+            throw new ConcordException.InvalidRequest(
+                    "spring.config.import=concord: opens the member before any bean exists, so register"
+                            + " the MemberDiscovery with SpringApplication.addBootstrapRegistryInitializer");
+        }
+        return Optional.ofNullable(bootstrap.get(MemberDiscovery.class));
+    }
+
+    Store store() {
+        return member != null ? member.store() : Objects.requireNonNull(client).store();
+    }
+
+    /// Hands the member over to its bean.
+    Concord member(List<Observer> beans) {
+        Concord opened = Objects.requireNonNull(member);
+        observers.attach(beans, opened);
+        taken = true;
+        return opened;
+    }
+
+    /// Hands the client over to its bean.
+    Client client() {
+        taken = true;
+        return Objects.requireNonNull(client);
+    }
+
+    /// Fails if the application uses another store than the one that has its configuration.
+    void requireTaken() {
+        if (!taken) {
+            throw new ConcordException.InvalidRequest(
+                    "spring.config.import=concord: opens the store from the concord.* properties, but"
+                            + " the application defines its own Store, Concord or Client bean; remove one of them");
+        }
+    }
+
+    void close() {
+        if (member != null) {
+            member.close();
+        } else {
+            Objects.requireNonNull(client).close();
+        }
+    }
+}

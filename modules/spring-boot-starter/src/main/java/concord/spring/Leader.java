@@ -1,0 +1,173 @@
+package concord.spring;
+
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
+
+import concord.core.Store;
+import concord.core.recipe.Candidacy;
+import concord.core.recipe.Election;
+import concord.core.recipe.LeaderWork;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// This instance's part in the election of one leader among the application's instances.
+///
+/// The instance campaigns from the start of the context to its stop, if it injects this bean, has a
+/// [WhileLeader] method, or sets `concord.leader.enabled`.
+public final class Leader {
+
+    private static final System.Logger LOG = System.getLogger("concord");
+
+    /// Keeps work that fails at once from spinning through elections.
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+
+    /// Hears of each leadership's beginning and end, on one thread.
+    interface Listener {
+        void changed(Leader leader, boolean leads);
+    }
+
+    private final Election election;
+    private final String role;
+    private final Listener listener;
+    private final List<LeaderWork> works = new ArrayList<>();
+
+    /// Guards the fields below and the start of works.
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private volatile @Nullable Candidacy candidacy;
+    private OptionalLong announced = OptionalLong.empty();
+
+    Leader(Store store, String role, Duration ttl, Listener listener) {
+        this.election = new Election(store, role, ttl);
+        this.role = role;
+        this.listener = listener;
+    }
+
+    /// Returns the name of the election.
+    public String role() {
+        return role;
+    }
+
+    /// Returns whether this instance leads. It turns false by this instance's own clock before
+    /// another can lead, also after a pause.
+    public boolean isLeader() {
+        return token().isPresent();
+    }
+
+    /// Returns the fencing token while this instance leads, and otherwise empty. It is greater than
+    /// that of every previous leader.
+    public OptionalLong token() {
+        Candidacy current = candidacy;
+        return current == null ? OptionalLong.empty() : current.token();
+    }
+
+    /// Reads the leader's identity, `PID@HOST`, from the store.
+    public Optional<String> current() {
+        return election.leader();
+    }
+
+    /// Runs work on this thread if this instance leads, and interrupts it when the leadership ends.
+    ///
+    /// @return whether the work was started
+    public boolean runIfLeader(LeaderWork work) {
+        Candidacy current = candidacy;
+        return current != null && current.runIfLeader(work);
+    }
+
+    /// Runs work during this and every later leadership, as [WhileLeader] does.
+    public void whileLeader(LeaderWork work) {
+        lock.lock();
+        try {
+            works.add(work);
+            announced.ifPresent(token -> start(work, token));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Ends the current leadership, if any, and campaigns again behind the other instances.
+    public void resign() {
+        Candidacy current = candidacy;
+        if (current != null) {
+            current.resign();
+        }
+    }
+
+    /// Starts to campaign, unless it does already.
+    void join() {
+        lock.lock();
+        try {
+            if (candidacy == null) {
+                String identity = ManagementFactory.getRuntimeMXBean().getName();
+                candidacy = election.nominate(identity, this::won, this::lost);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Stops the work, announces that, and resigns.
+    void leave() {
+        Candidacy current = candidacy;
+        if (current != null) {
+            current.close();
+            candidacy = null;
+        }
+    }
+
+    private void won(long token) {
+        lock.lock(); // also waits until join() has set the candidacy
+        try {
+            announced = OptionalLong.of(token);
+            works.forEach(work -> start(work, token));
+        } finally {
+            lock.unlock();
+        }
+        LOG.log(INFO, "This instance leads '" + role + "', with the fencing token " + token);
+        listener.changed(this, true);
+    }
+
+    private void lost() {
+        lock.lock();
+        try {
+            announced = OptionalLong.empty();
+        } finally {
+            lock.unlock();
+        }
+        LOG.log(INFO, "This instance has stopped leading '" + role + "'");
+        listener.changed(this, false);
+    }
+
+    /// A thread that starts late must not join the next leadership, which starts its own.
+    private void start(LeaderWork work, long token) {
+        LeaderWork guarded =
+                current -> {
+                    if (current == token) {
+                        run(work, token);
+                    }
+                };
+        Thread.ofPlatform()
+                .daemon()
+                .name("concord-leader " + role)
+                .start(() -> runIfLeader(guarded));
+    }
+
+    private void run(LeaderWork work, long token) throws InterruptedException {
+        try {
+            work.run(token);
+        } catch (RuntimeException | Error e) {
+            if (token().equals(OptionalLong.of(token))) {
+                LOG.log(WARNING, "The leader's work failed, so this instance resigns.", e);
+                Thread.interrupted();
+                Thread.sleep(PAUSE_AFTER_FAILURE);
+                resign();
+            }
+        }
+    }
+}

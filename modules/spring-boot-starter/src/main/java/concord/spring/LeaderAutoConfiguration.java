@@ -1,0 +1,93 @@
+package concord.spring;
+
+import concord.core.Store;
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.integration.leader.Context;
+import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.leader.event.OnRevokedEvent;
+
+/// Auto-configures the [Leader], [WhileLeader] methods and, with Spring Integration, its granted
+/// and revoked events.
+@AutoConfiguration(after = MemberAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Store.class)
+public class LeaderAutoConfiguration {
+
+    /// Called by Spring.
+    public LeaderAutoConfiguration() {}
+
+    @Bean
+    LeaderLifecycle concordLeaderLifecycle(
+            Store store, Environment environment, Optional<Leader.Listener> events) {
+        Binder binder = Binder.get(environment);
+        String role =
+                binder.bind("concord.leader.role", String.class)
+                        .orElse(environment.getProperty("spring.application.name", "application"));
+        Duration ttl = LocksAutoConfiguration.ttl(environment);
+        return new LeaderLifecycle(
+                new Leader(store, role, ttl, events.orElse((leader, leads) -> {})),
+                binder.bind("concord.leader.enabled", Boolean.class).orElse(false));
+    }
+
+    @Bean
+    @Lazy
+    Leader concordLeader(LeaderLifecycle lifecycle) {
+        return lifecycle.needed();
+    }
+
+    @Bean
+    static WhileLeaderMethods concordWhileLeaderMethods(ConfigurableListableBeanFactory beans) {
+        return new WhileLeaderMethods(beans);
+    }
+
+    /// Nothing asks for a bean that only works in the background.
+    @Bean
+    static LazyInitializationExcludeFilter concordEagerLeaderWork() {
+        return (name, definition, type) -> !WhileLeaderMethods.of(type).isEmpty();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(OnGrantedEvent.class)
+    static class OfIntegration {
+
+        @Bean
+        Leader.Listener concordLeaderEvents(ApplicationEventPublisher events) {
+            return (leader, leads) -> {
+                Context context = new LeaderContext(leader);
+                events.publishEvent(
+                        leads
+                                ? new OnGrantedEvent(leader, context, leader.role())
+                                : new OnRevokedEvent(leader, context, leader.role()));
+            };
+        }
+
+        private record LeaderContext(Leader leader) implements Context {
+
+            @Override
+            public boolean isLeader() {
+                return leader.isLeader();
+            }
+
+            @Override
+            public void yield() {
+                leader.resign();
+            }
+
+            @Override
+            public String getRole() {
+                return leader.role();
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package concord.spring;
+
+import concord.core.ClusterSettings;
+import concord.core.Key;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.core.spi.OperationCall;
+import concord.core.spi.OperationKind;
+import concord.core.spi.OperationObserver;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/// Notices that a standalone member hands out locks. They exclude nothing in another instance of
+/// the application, which has a store of its own.
+final class PrivateLocks {
+
+    static final String SINGLE_INSTANCE = "concord.single-instance";
+
+    private static final String ADVICE =
+            "This instance takes locks in a store of its own, so a second instance would get the"
+                    + " same locks, lead too, and run the same jobs. Form a cluster"
+                    + " (concord.cluster.*), connect to servers (concord.client.endpoints), or set "
+                    + SINGLE_INSTANCE
+                    + "=true if only one instance ever runs.";
+
+    private static final List<byte[]> PREFIXES =
+            Stream.of("locks/", "rwlocks/", "semaphores/", "elections/", "shedlock/")
+                    .map(prefix -> Key.of(prefix).bytes())
+                    .toList();
+
+    private final AtomicBoolean seen = new AtomicBoolean();
+
+    /// The warning, once a lock was taken.
+    Optional<String> warning() {
+        return seen.get() ? Optional.of(ADVICE) : Optional.empty();
+    }
+
+    /// The observer for a member with these properties, if it needs one.
+    Optional<Observer> observer(Environment environment) {
+        boolean isDeclared =
+                Binder.get(environment).bind(SINGLE_INSTANCE, Boolean.class).orElse(false);
+        return isDeclared || !ClusterSettings.isStandalone(MemberProperties.of(environment))
+                ? Optional.empty()
+                : Optional.of(new Puts());
+    }
+
+    private final class Puts implements Observer, OperationObserver {
+
+        @Override
+        public void on(Event event) {
+            // a lock is taken by an operation
+        }
+
+        @Override
+        public Optional<OperationObserver> operations() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public boolean hears(OperationKind kind) {
+            return kind == OperationKind.KV_PUT;
+        }
+
+        @Override
+        public Observation begin(OperationCall call) {
+            if (!seen.get()
+                    && call.subject()
+                            .key()
+                            .filter(key -> PREFIXES.stream().anyMatch(key::startsWith))
+                            .isPresent()
+                    && seen.compareAndSet(false, true)) {
+                System.getLogger("concord").log(System.Logger.Level.WARNING, ADVICE);
+            }
+            return Observation.NONE;
+        }
+    }
+}

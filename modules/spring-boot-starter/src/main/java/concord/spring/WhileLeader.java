@@ -1,0 +1,17 @@
+package concord.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Runs a method of a singleton bean on its own thread each time this instance becomes the
+/// [Leader], and interrupts it when the leadership ends.
+///
+/// The method takes no parameter, or the fencing token as a `long`. If it throws, the instance
+/// resigns, so that the next one tries. If it returns, the instance goes on leading.
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface WhileLeader {}

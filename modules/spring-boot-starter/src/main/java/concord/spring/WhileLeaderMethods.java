@@ -1,0 +1,65 @@
+package concord.spring;
+
+import concord.core.recipe.LeaderWork;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ReflectionUtils;
+
+/// Hands the [WhileLeader] methods of all beans to the [Leader].
+final class WhileLeaderMethods implements BeanPostProcessor {
+
+    private final ConfigurableListableBeanFactory beans;
+
+    /// A refresh initializes a bean again, which must not start its work a second time.
+    private final Set<String> registered = ConcurrentHashMap.newKeySet();
+
+    WhileLeaderMethods(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        boolean isSingleton = beans.containsBeanDefinition(name) && beans.isSingleton(name);
+        Set<Method> methods = isSingleton ? of(AopProxyUtils.ultimateTargetClass(bean)) : Set.of();
+        if (!methods.isEmpty() && registered.add(name)) {
+            methods.forEach(method -> beans.getBean(Leader.class).whileLeader(work(bean, method)));
+        }
+        return bean;
+    }
+
+    /// The annotated methods of a class.
+    static Set<Method> of(Class<?> type) {
+        ReflectionUtils.MethodFilter isAnnotated =
+                it -> AnnotatedElementUtils.hasAnnotation(it, WhileLeader.class);
+        return AnnotationUtils.isCandidateClass(type, WhileLeader.class)
+                ? MethodIntrospector.selectMethods(type, isAnnotated)
+                : Set.of();
+    }
+
+    private static LeaderWork work(Object bean, Method method) {
+        List<Class<?>> parameters = List.of(method.getParameterTypes());
+        if (!parameters.isEmpty() && !parameters.equals(List.of(long.class))) {
+            throw new IllegalStateException(
+                    method
+                            + " is @WhileLeader, so it must take no parameter, or the fencing token as a long");
+        }
+        Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+        ReflectionUtils.makeAccessible(invocable);
+        return token -> {
+            try {
+                invocable.invoke(bean, parameters.isEmpty() ? new Object[0] : new Object[] {token});
+            } catch (ReflectiveOperationException e) {
+                ReflectionUtils.handleReflectionException(e);
+            }
+        };
+    }
+}

@@ -1,0 +1,151 @@
+package concord.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.Entry;
+import concord.core.Range;
+import concord.core.Store;
+import concord.testkit.Await;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.integration.leader.event.AbstractLeaderEvent;
+
+/// The leader bean, its work and its events, in real applications.
+@Timeout(60)
+class LeaderTest {
+
+    private static final String IN_MEMORY = "concord.in-memory=true";
+
+    @RegisterExtension final Applications applications = new Applications();
+
+    static class Events {
+        final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+
+        @EventListener
+        void on(AbstractLeaderEvent event) {
+            seen.add(
+                    event.getClass().getSimpleName()
+                            + " "
+                            + event.getRole()
+                            + " "
+                            + event.getContext().isLeader());
+        }
+    }
+
+    static class Work {
+        final BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+        private final Events events;
+
+        Work(Events events) {
+            this.events = events;
+        }
+
+        @WhileLeader
+        void run(long token) throws InterruptedException {
+            tokens.add(token);
+            try {
+                new CountDownLatch(1).await();
+            } finally {
+                events.seen.add("work ended");
+            }
+        }
+    }
+
+    static class FailsOnce {
+        final BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+        private final AtomicBoolean failed = new AtomicBoolean();
+
+        @WhileLeader
+        void run(long token) throws IOException {
+            tokens.add(token);
+            if (!failed.getAndSet(true)) {
+                throw new IOException("expected by the test");
+            }
+        }
+    }
+
+    static class Wrong {
+        @WhileLeader
+        void run(String unused) {}
+    }
+
+    private static long candidates(ApplicationContext context) {
+        return context.getBean(Store.class).count(Range.prefix("elections/shop/"));
+    }
+
+    @Test
+    void workAndEventsFollowTheLeadershipFromStartToStop() throws InterruptedException {
+        Concord server = applications.server();
+        String client = Applications.client(server);
+        var first = applications.start(client, Events.class, Work.class);
+        var events = first.getBean(Events.class).seen;
+        Leader leader = first.getBean(Leader.class);
+        long token = first.getBean(Work.class).tokens.take();
+        assertEquals("OnGrantedEvent shop true", events.take());
+        assertEquals(OptionalLong.of(token), leader.token());
+
+        var second =
+                applications.start(
+                        client + " spring.main.lazy-initialization=true", Events.class, Work.class);
+        Await.until("two candidates", () -> candidates(first) == 2);
+        assertFalse(second.getBean(Leader.class).runIfLeader(_ -> events.add("a second leader")));
+
+        Entry leading =
+                server.store().list(Range.prefix("elections/").at(token)).entries().getFirst();
+        server.store().leases().revoke(leading.lease().orElseThrow());
+        assertEquals(
+                List.of("work ended", "OnRevokedEvent shop false"),
+                List.of(events.take(), events.take()));
+        long next = second.getBean(Work.class).tokens.take();
+        assertTrue(next > token);
+
+        var ofSecond = second.getBean(Events.class).seen;
+        assertEquals("OnGrantedEvent shop true", ofSecond.take());
+        second.close();
+        assertEquals(List.of("work ended", "OnRevokedEvent shop false"), List.copyOf(ofSecond));
+        assertTrue(first.getBean(Work.class).tokens.take() > next);
+        assertEquals("OnGrantedEvent shop true", events.take());
+    }
+
+    @Test
+    void anApplicationCampaignsOnlyIfItAsks() throws InterruptedException {
+        var plain = applications.start(IN_MEMORY, Events.class);
+        var asking =
+                applications.start(
+                        IN_MEMORY + " concord.leader.enabled=true concord.leader.role=boss",
+                        Events.class);
+        assertEquals("OnGrantedEvent boss true", asking.getBean(Events.class).seen.take());
+        assertEquals(0, plain.getBean(Concord.class).status().revision());
+
+        Await.until("a leader", plain.getBean(Leader.class)::isLeader);
+        plain.stop(); // as Spring's tests do with an idle context
+        assertEquals(0, candidates(plain));
+        plain.start();
+        Await.until("a leader again", plain.getBean(Leader.class)::isLeader);
+    }
+
+    @Test
+    void workThatFailsCostsTheLeadership() throws InterruptedException {
+        var tokens = applications.start(IN_MEMORY, FailsOnce.class).getBean(FailsOnce.class).tokens;
+        assertTrue(tokens.take() < tokens.take());
+    }
+
+    @Test
+    void aMethodWithOtherParametersStopsTheStart() {
+        String said = applications.failure(IN_MEMORY, Wrong.class);
+        assertTrue(said.contains("must take no parameter, or the fencing token"), said);
+    }
+}

@@ -1,0 +1,182 @@
+package concord.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import concord.testkit.Await;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.ApplicationContext;
+
+/// The cache behind Spring's own `@Cacheable`.
+@Timeout(60)
+class StoreCacheTest {
+
+    @RegisterExtension final Applications applications = new Applications();
+
+    @EnableCaching
+    static class Caching {}
+
+    static class Prices {
+        private final AtomicInteger calls = new AtomicInteger();
+
+        public int calls() {
+            return calls.get();
+        }
+
+        @Cacheable("prices")
+        public int two(@Nullable Object first, @Nullable Object second) {
+            return calls.incrementAndGet();
+        }
+
+        @Cacheable("prices")
+        public int one(Object key) {
+            return calls.incrementAndGet();
+        }
+
+        @Cacheable(cacheNames = "prices", key = "#p0", sync = true)
+        public int slow(String key, Supplier<Integer> price) {
+            calls.incrementAndGet();
+            return price.get();
+        }
+
+        @Cacheable(cacheNames = "prices", key = "#p0")
+        public CompletableFuture<Integer> later(String key, CompletableFuture<Integer> price) {
+            calls.incrementAndGet();
+            return price;
+        }
+
+        @Cacheable(cacheNames = "prices", key = "#p0", sync = true)
+        public CompletableFuture<Integer> laterOnce(String key, CompletableFuture<Integer> price) {
+            calls.incrementAndGet();
+            return price;
+        }
+    }
+
+    record Pair(String a, String b) {}
+
+    /// `Aa` and `BB` have one hash code, and so one inherited `toString`.
+    static final class Nameless implements Serializable {
+        private static final long serialVersionUID = 1;
+        private final String name;
+
+        Nameless(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Nameless it && it.name.equals(name);
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode();
+        }
+    }
+
+    private ApplicationContext start() {
+        return applications.start(
+                "concord.in-memory=true concord.cache.ttl=10m", Caching.class, Prices.class);
+    }
+
+    @Test
+    void differentArgumentsNeverShareAnEntry() {
+        Prices prices = start().getBean(Prices.class);
+        String longer = "x".repeat(1100);
+        List<Supplier<Integer>> calls =
+                List.of(
+                        () -> prices.two("x, y", "z"),
+                        () -> prices.two("x", "y, z"),
+                        () -> prices.two("x\\", "y"),
+                        () -> prices.two("x", null),
+                        () -> prices.two("x", "null"),
+                        () -> prices.one("SimpleKey [x, null]"),
+                        () -> prices.two(List.of("x", "y"), "z"),
+                        () -> prices.two("[x", "y], z"),
+                        () -> prices.two(new int[] {1}, List.of("")),
+                        () -> prices.two(new int[] {1}, List.of()),
+                        () -> prices.one(new Pair("x, b=y", "z")),
+                        () -> prices.one(new Pair("x", "y, b=z")),
+                        () -> prices.one(Map.of("x", "y=z")),
+                        () -> prices.one(Map.of("x=y", "z")),
+                        () -> prices.one(new Nameless("Aa")),
+                        () -> prices.one(new Nameless("BB")),
+                        () -> prices.one(longer + "a"),
+                        () -> prices.one(longer + "b"),
+                        () -> prices.one("\ud800"),
+                        () -> prices.one("\ud801"));
+        List<Integer> expected = IntStream.rangeClosed(1, calls.size()).boxed().toList();
+        assertEquals(expected, calls.stream().map(Supplier::get).toList());
+        assertEquals(expected, calls.stream().map(Supplier::get).toList(), "from the cache");
+    }
+
+    @Test
+    void plainKeysAreStoredAsRelease01StoresThem() {
+        for (Object key :
+                List.of(
+                        "a, b",
+                        7,
+                        new SimpleKey("a", 1),
+                        SimpleKey.EMPTY,
+                        new Pair("a", "b"),
+                        List.of(1, 2))) {
+            assertEquals("cache/" + key, CacheKeys.of("cache/", key));
+        }
+    }
+
+    @Test
+    void concurrentCallsShareOneLoadAndAFailureIsNotKept() throws InterruptedException {
+        Prices prices = start().getBean(Prices.class);
+        assertThrows(
+                NoSuchElementException.class,
+                () -> prices.slow("tea", Optional.<Integer>empty()::orElseThrow));
+        CompletableFuture<Integer> price = new CompletableFuture<>();
+        List<Integer> results = new CopyOnWriteArrayList<>();
+        List<Thread> callers =
+                Stream.generate(() ->
+                                Thread.ofPlatform()
+                                        .start(() -> results.add(prices.slow("tea", price::join))))
+                        .limit(4)
+                        .toList();
+        Await.until(
+                "all wait",
+                () -> callers.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
+        price.complete(7);
+        for (Thread caller : callers) {
+            caller.join();
+        }
+        assertEquals(List.of(7, 7, 7, 7), results);
+        assertEquals(2, prices.calls());
+    }
+
+    @Test
+    void theResultOfAFutureIsCached() {
+        Prices prices = start().getBean(Prices.class);
+        assertEquals(7, prices.later("tea", CompletableFuture.completedFuture(7)).join());
+        assertEquals(7, prices.later("tea", CompletableFuture.completedFuture(8)).join());
+
+        CompletableFuture<Integer> price = new CompletableFuture<>();
+        var first = prices.laterOnce("rum", price);
+        var second = prices.laterOnce("rum", CompletableFuture.completedFuture(0));
+        price.complete(9);
+        assertEquals(List.of(9, 9, 9), List.of(first.join(), second.join(), prices.one("rum")));
+        assertEquals(2, prices.calls());
+    }
+}
