@@ -16,7 +16,7 @@
   <version>1</version>
 
   <name>Example: Spring Boot</name>
-  <description>A shop whose instances share data, a cache and locks through embedded members</description>
+  <description>A shop whose instances share data, a leader, configuration, a cache and locks through embedded members</description>
 
   <properties>
     <java.version>21</java.version>
@@ -38,6 +38,19 @@
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-context</artifactId>
+      <version>5.1.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -51,6 +51,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Modules that are not in the image. -->
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-shedlock</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-openfeature</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- OTLP as its makers publish it. -->
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>

@@ -82,14 +82,19 @@ class SamplesIT {
     }
 
     @Test
-    void aQuarkusApplicationKeepsItsData() throws Exception {
+    void aQuarkusApplicationFollowsItsConfigurationAndKeepsItsData() throws Exception {
         Path project = copy("examples/quarkus", "quarkus");
         run("mvn -q package", project);
         for (int visit = 1; visit <= 2; visit++) {
             String debug = "-Dquarkus.log.category.concord.level=DEBUG";
             String printed =
-                    run("java " + debug + " -jar target/quarkus-app/quarkus-run.jar", project);
-            assertContains("Visit " + visit + ", counted by Concord \\d+\\.\\d+", printed);
+                    run(
+                            "java "
+                                    + debug
+                                    + " -jar target/quarkus-app/quarkus-run.jar"
+                                    + (visit == 1 ? " Welcome" : ""),
+                            project);
+            assertContains("Welcome " + visit + ", counted by Concord \\d+\\.\\d+", printed);
             assertContains("Member \\S+ is closed", printed);
             assertFalse(
                     printed.contains("raft.server."), printed); // Ratis lists its settings at INFO
@@ -144,11 +149,21 @@ class SamplesIT {
             shops.instances().getFirst().call("PUT /stock/tea?count=3");
             shops.stop(shops.instances().subList(0, 1)); // rolling
             shops.start(1);
-            shops.kill(follower(shops));
+            shops.awaitTolerance();
+            shops.kill(withRole("follower", shops));
             List<Shop> blue = shops.instances();
             while (shops.instances().size() < Integer.getInteger("shop.instances", 4)) {
                 shops.start(2);
             }
+            shops.awaitTolerance();
+            Shop cut = withRole("leader", shops);
+            shops.cutOff(cut);
+            Shop other = withRole("follower", shops);
+            other.await("PUT /stock/rum?count=1", "^$");
+            cut.await("GET /actuator/health/readiness", "OUT_OF_SERVICE");
+            shops.heal();
+            cut.await("GET /stock/rum", "\"count\":1");
+            shops.awaitTolerance();
             shops.stop(blue);
             shops.stop(shops.instances().subList(1, shops.instances().size()));
 
@@ -167,14 +182,54 @@ class SamplesIT {
         }
     }
 
-    /// An instance that follows, once all three vote.
-    private static Shop follower(ShopDeployment shops) {
-        shops.instances()
-                .getLast()
-                .await("GET /actuator/health/concord", "\"role\":\"(follower|leader)");
+    /// `-Dshop.changes=500` measures for longer.
+    @Test
+    void oneInstanceLeadsThroughAPauseACutAndAKillAndAllFollowAFlag() throws Exception {
+        try (ShopDeployment shops = new ShopDeployment(shop())) {
+            shops.start(3);
+            shops.awaitTolerance();
+            List<Shop> all = shops.instances();
+            String put = " put config/shop/sale.percent 99 --endpoint " + all.getFirst().endpoint();
+            ShellExample.run(Image.CONCORD + put, directory);
+            all.forEach(it -> it.await("GET /sale", "^99 % off"));
+            System.out.println(FlagDelays.measure(all, Integer.getInteger("shop.changes", 5)));
+
+            try (LeaderAnswers answers = new LeaderAnswers(all)) {
+                Shop paused = answers.awaitAfter(0);
+                long token = answers.token();
+                paused.signal("STOP");
+                Shop cut = answers.awaitAfter(token);
+                paused.signal("CONT");
+                shops.awaitTolerance();
+
+                token = answers.token();
+                shops.cutOff(cut);
+                Shop killed = answers.awaitAfter(token);
+                shops.heal();
+                shops.awaitTolerance();
+
+                token = answers.token();
+                shops.kill(killed);
+                Shop last = answers.awaitAfter(token);
+                assertTrue(List.of(paused, cut).contains(last), "a former leader leads again");
+                assertContains(
+                        "(?s)Granted.*Stopped dispatching.*Revoked.*Granted.*Stopped dispatching.*Revoked",
+                        last.stop());
+            }
+        }
+    }
+
+    @Test
+    void theTutorialLeadsFromAnEmptyFolderToALeaderAndALiveFlag() throws Exception {
+        try (Tutorial tutorial = new Tutorial(directory.resolve("tutorial"))) {
+            tutorial.follow(Image.ROOT.resolve("docs/spring-boot.md"), SamplesIT::run);
+        }
+    }
+
+    private static Shop withRole(String role, ShopDeployment shops) {
         return shops.instances().stream()
                 .filter(it ->
-                        it.call("GET /actuator/health/concord").contains("\"role\":\"follower"))
+                        it.call("GET /actuator/health/concord").contains("\"role\":\"" + role))
                 .findFirst()
                 .orElseThrow();
     }
@@ -255,7 +310,7 @@ class SamplesIT {
                 + System.getProperty("java.home")
                 + "; "
                 + command.replace("mvn ", "mvn -B -s " + settings + " ")
-                        .replace("java ", Shop.jdk21().resolve("bin/java") + " ");
+                        .replace("java ", Shop.java() + " ");
     }
 
     private static void everyJarIsAModule(Path modules) {

@@ -6,6 +6,8 @@ import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.ServerProcess;
+import concord.testkit.ShellExample;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,8 +28,10 @@ final class Shop implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private final ServerProcess process;
     private final int port;
+    private final int concordPort;
 
-    private Shop(ServerProcess process, int port) {
+    private Shop(ServerProcess process, int port, int concordPort) {
+        this.concordPort = concordPort;
         this.process = process;
         this.port = port;
     }
@@ -62,30 +66,38 @@ final class Shop implements AutoCloseable {
     }
 
     static Shop start(Path project, String node, String members) {
-        return start(project, List.of(), settings(project, node, members), Map.of());
+        return start(project, List.of(java()), settings(project, node, members), Map.of());
     }
 
-    /// @param options the JVM's
+    static String java() {
+        return jdk21().resolve("bin/java").toString();
+    }
+
+    /// @param command the command up to the JVM's options
     /// @param settings Concord's, without their prefix
     static Shop start(
             Path project,
-            List<String> options,
+            List<String> command,
             Map<String, String> settings,
             Map<String, String> environment) {
-        int port = FreePorts.find(1).getFirst();
-        List<String> arguments = new ArrayList<>(options);
+        List<Integer> ports = FreePorts.find(2);
+        List<String> arguments = new ArrayList<>(command);
         arguments.addAll(
                 List.of(
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-jar",
                         "target/shop.jar",
-                        "--server.port=" + port,
+                        "--server.port=" + ports.getFirst(),
+                        "--concord.http.port=" + ports.getLast(),
                         "--logging.level.org.apache.ratis.server.RaftServer=DEBUG",
                         "--concord.locks.ttl=5s"));
         settings.forEach((name, value) -> arguments.add("--concord." + name + "=" + value));
-        Path java = jdk21().resolve("bin/java");
-        return new Shop(ServerProcess.run(java, project, environment, arguments), port);
+        Path program = Path.of(arguments.removeFirst());
+        return new Shop(
+                ServerProcess.run(program, project, environment, arguments),
+                ports.getFirst(),
+                ports.getLast());
     }
 
     /// Sends a request without waiting for the body of its response.
@@ -111,6 +123,16 @@ final class Shop implements AutoCloseable {
                 () -> pattern + " in " + answer.get() + "\n" + stop(),
                 Image.PATIENCE,
                 () -> Pattern.compile(pattern).matcher(answer.get()).find());
+    }
+
+    /// The URL of its member's HTTP and gRPC port.
+    String endpoint() {
+        return "http://127.0.0.1:" + concordPort;
+    }
+
+    /// Sends a signal, such as `STOP`.
+    void signal(String name) throws IOException, InterruptedException {
+        ShellExample.run("kill -" + name + " " + process.pid(), Image.ROOT);
     }
 
     /// Kills the instance and returns its log.

@@ -1,6 +1,9 @@
 package concord.system.packaging;
 
+import static java.util.Objects.requireNonNull;
+
 import concord.testkit.FreePorts;
+import concord.testkit.ShellExample;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -18,7 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Instances of the Spring Boot sample with its profile `cluster`. Each has a new name, a new
-/// loopback address and an empty disk, and a hosts file stands in for the headless service.
+/// loopback address and an empty disk, and a hosts file stands in for the headless service. Each
+/// also has its own group id, by which the firewall knows the connections that it opens.
 final class ShopDeployment implements AutoCloseable {
 
     /// The period of the scheduled job, which every instance tries to run each second.
@@ -31,6 +35,7 @@ final class ShopDeployment implements AutoCloseable {
     private final int port = FreePorts.find(1).getFirst();
     private final SequencedMap<Shop, String> addresses = new LinkedHashMap<>();
     private final StringBuilder logs = new StringBuilder();
+    private final List<String> rules = new ArrayList<>();
     private int started;
 
     ShopDeployment(Path project) {
@@ -53,6 +58,10 @@ final class ShopDeployment implements AutoCloseable {
                     Shop.start(
                             project,
                             List.of(
+                                    "/usr/bin/setpriv",
+                                    "--clear-groups",
+                                    "--regid=" + group(address),
+                                    Shop.java(),
                                     "-Xmx200m",
                                     "-Djdk.net.hosts.file=" + hosts,
                                     "-Dsun.net.inetaddr.ttl=1"),
@@ -96,6 +105,39 @@ final class ShopDeployment implements AutoCloseable {
         forget(List.of(shop));
     }
 
+    private static int group(String address) {
+        return 38_000 + Integer.parseInt(address.substring(address.lastIndexOf('.') + 1));
+    }
+
+    /// Drops the Raft traffic of an instance, until [#heal].
+    void cutOff(Shop shop) throws IOException, InterruptedException {
+        String address = requireNonNull(addresses.get(shop));
+        for (String match :
+                List.of(
+                        "-d %s --dport %d".formatted(address, port),
+                        "-s %s --sport %d".formatted(address, port),
+                        "--dport %d -m owner --gid-owner %d".formatted(port, group(address)))) {
+            String rule = "OUTPUT -o lo -p tcp " + match + " -j DROP";
+            ShellExample.run("iptables -w -A " + rule, project);
+            rules.add(rule);
+        }
+    }
+
+    void heal() throws IOException, InterruptedException {
+        while (!rules.isEmpty()) {
+            ShellExample.run("iptables -w -D " + rules.removeLast(), project);
+        }
+    }
+
+    /// Waits until three instances vote and all answer, so that one may fail.
+    void awaitTolerance() {
+        instances()
+                .forEach(it ->
+                        it.await(
+                                "GET /actuator/health/concord",
+                                "\"missing\":\\[],\"tolerance\":1"));
+    }
+
     private void forget(List<Shop> shops) throws IOException {
         shops.forEach(Shop::close);
         shops.forEach(addresses::remove);
@@ -128,7 +170,12 @@ final class ShopDeployment implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         addresses.keySet().forEach(Shop::close);
+        try {
+            heal();
+        } catch (InterruptedException e) {
+            throw new IOException("the firewall still has " + rules, e);
+        }
     }
 }
