@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,7 +36,6 @@ public final class ConcordFeatureProvider extends EventProvider {
     private final Store store;
     private final List<String> prefixes;
     private volatile Map<String, JsonNode> flags = Map.of();
-    private volatile boolean failed;
     private volatile @Nullable LiveConfig<Map<String, JsonNode>> live;
 
     /// Creates a provider, which reads the flags when OpenFeature initializes it.
@@ -59,9 +59,20 @@ public final class ConcordFeatureProvider extends EventProvider {
             var read = LiveConfig.follow(store, ConcordFeatureProvider::flags, prefixes);
             flags = read.get();
             follow(read);
-        } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
-            failed = true;
-            follow(LiveConfig.followEventually(store, ConcordFeatureProvider::flags, prefixes));
+        } catch (ConcordException.Unavailable
+                | ConcordException.Timeout
+                | ConcordException.Overloaded e) {
+            AtomicInteger views = new AtomicInteger();
+            Function<ConfigValues, Map<String, JsonNode>> view =
+                    values -> {
+                        Map<String, JsonNode> next = flags(values);
+                        if (views.incrementAndGet() == 2) { // the first one is the empty start
+                            replace(next);
+                            emitProviderReady(ProviderEventDetails.builder().build());
+                        }
+                        return next;
+                    };
+            follow(LiveConfig.followEventually(store, view, prefixes));
             throw e;
         }
     }
@@ -87,10 +98,7 @@ public final class ConcordFeatureProvider extends EventProvider {
                         .sorted()
                         .toList();
         if (!changed.isEmpty()) {
-            if (failed) {
-                failed = false;
-                emitProviderReady(ProviderEventDetails.builder().build());
-            }
+
             emitProviderConfigurationChanged(
                     ProviderEventDetails.builder().flagsChanged(changed).build());
         }

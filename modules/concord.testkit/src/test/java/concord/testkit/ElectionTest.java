@@ -15,6 +15,7 @@ import concord.core.recipe.LeaderWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -94,7 +95,7 @@ class ElectionTest {
                 election.nominate(
                         "a",
                         _ -> {
-                            throw new IllegalStateException("expected by the test");
+                            throw new NoClassDefFoundError("expected by the test");
                         },
                         () -> events.add("lost"))) {
             assertEquals(List.of("lost", "lost"), List.of(events.take(), events.take()));
@@ -163,6 +164,51 @@ class ElectionTest {
                         List.of(events.take(), events.take(), events.take()));
             }
             assertEquals(List.of("b lost", "a won"), List.of(events.take(), events.take()));
+        }
+    }
+
+    @Test
+    void aCallbackThatNeverReturnsDoesNotKeepTheLeadership() throws InterruptedException {
+        CompletableFuture<Boolean> never = new CompletableFuture<>();
+        Candidacy stuck =
+                new Election(store, "boss", Duration.ofSeconds(1))
+                        .nominate("a", _ -> events.add("won"), never::join);
+        assertEquals("won", events.take());
+        stuck.close();
+        assertEquals(List.of(), candidates());
+        never.complete(true);
+    }
+
+    @Test
+    void workMayCloseItsOwnCandidacy() throws InterruptedException {
+        Candidacy candidacy = nominate("a");
+        assertEquals("a won", events.take());
+        assertTrue(
+                candidacy.runIfLeader(_ -> {
+                    candidacy.close();
+                    assertFalse(Thread.interrupted());
+                    assertEquals("a lost", events.poll());
+                    assertEquals(List.of(), candidates());
+                }));
+    }
+
+    @Test
+    void nestedWorkLeavesTheInterruptOfTheOuterWork() throws InterruptedException {
+        try (Candidacy outer = nominate("a");
+                Candidacy inner =
+                        new Election(store, "deputy", Duration.ofSeconds(6))
+                                .nominate("b", _ -> events.add("b won"), () -> {})) {
+            assertEquals(Set.of("a won", "b won"), Set.of(events.take(), events.take()));
+            assertTrue(
+                    outer.runIfLeader(_ -> {
+                        assertTrue(
+                                inner.runIfLeader(_ -> {
+                                    outer.resign();
+                                    inner.resign();
+                                }));
+                        assertTrue(Thread.currentThread().isInterrupted());
+                    }));
+            assertFalse(Thread.interrupted());
         }
     }
 }

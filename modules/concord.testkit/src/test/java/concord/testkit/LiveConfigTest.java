@@ -107,7 +107,7 @@ class LiveConfigTest {
                 };
         try (var config = LiveConfig.follow(store, view, PREFIXES)) {
             config.subscribe(_ -> {
-                throw new IllegalStateException("expected by the test");
+                throw new NoClassDefFoundError("expected by the test");
             });
             config.subscribe(seen::add);
             assertEquals(new Limits(0, 0), seen.take());

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,9 +47,7 @@ final class CacheKeys {
         try {
             return Key.of(prefix + text).text().orElseThrow();
         } catch (ConcordException.InvalidKey e) {
-            ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
-            chars.asCharBuffer().put(text);
-            return prefix + digest(chars.array());
+            return prefix + digest(text);
         }
     }
 
@@ -78,20 +77,26 @@ final class CacheKeys {
                     case Optional<?> optional ->
                             optional.map(it -> "Optional[" + part(it) + "]")
                                     .orElse("Optional.empty");
-                    case Record record ->
-                            join(
-                                    record.getClass().getSimpleName() + "[",
-                                    Stream.of(record.getClass().getRecordComponents())
-                                            .map(it ->
-                                                    it.getName()
-                                                            + "="
-                                                            + part(field(record, it.getName()))),
-                                    "]");
+                    case Record record -> components(record);
                     default ->
                             key.getClass().isArray()
                                     ? part(Arrays.asList(ObjectUtils.toObjectArray(key)))
                                     : null;
                 });
+    }
+
+    /// A record with a `toString` of its own may hide a secret there, so it is hashed.
+    private static String components(Record record) {
+        String text = components(record, CacheKeys::part);
+        return components(record, String::valueOf).equals(record.toString()) ? text : digest(text);
+    }
+
+    private static String components(Record record, Function<@Nullable Object, String> show) {
+        return join(
+                record.getClass().getSimpleName() + "[",
+                Stream.of(record.getClass().getRecordComponents())
+                        .map(it -> it.getName() + "=" + show.apply(field(record, it.getName()))),
+                "]");
     }
 
     private static String join(String open, Stream<String> parts, String close) {
@@ -114,6 +119,12 @@ final class CacheKeys {
                             + " cannot be a cache key: give it a toString that tells keys apart, or make it Serializable");
         }
         return digest(Objects.requireNonNull(SerializationUtils.serialize(key)));
+    }
+
+    private static String digest(String text) {
+        ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
+        chars.asCharBuffer().put(text);
+        return digest(chars.array());
     }
 
     private static String digest(byte[] bytes) {

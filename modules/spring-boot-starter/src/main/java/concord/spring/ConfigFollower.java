@@ -2,14 +2,20 @@ package concord.spring;
 
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import concord.core.Store;
 import concord.core.recipe.LiveConfig;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -26,15 +32,23 @@ final class ConfigFollower implements SmartLifecycle {
     static final String SOURCE = "concordConfig";
 
     private static final System.Logger LOG = System.getLogger("concord");
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration LAST_RETRY = Duration.ofMinutes(5);
+
+    /// A listener that exits the JVM never finishes its change.
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
 
     private final LiveConfig<Map<String, String>> config;
     private final ConfigurableApplicationContext context;
     private final EarlyStore early;
     private final boolean hasSpringCloud;
 
+    /// Held during a change.
+    private final ReentrantLock changing = new ReentrantLock();
+
     private Map<String, String> applied;
     private boolean subscribed;
-    private boolean running;
+    private volatile boolean running;
 
     /// Adds the current properties to the environment.
     ///
@@ -63,9 +77,7 @@ final class ConfigFollower implements SmartLifecycle {
     public void start() {
         context.getBeansOfType(Store.class); // they may be lazy
         early.requireTaken();
-        synchronized (this) {
-            running = true;
-        }
+        running = true;
         if (!subscribed) {
             subscribed = true;
             if (hasSpringCloud) {
@@ -80,26 +92,55 @@ final class ConfigFollower implements SmartLifecycle {
         follow();
     }
 
-    private synchronized void follow() {
+    private void follow() {
+        follow(config.get(), FIRST_RETRY);
+    }
+
+    /// A refresh may fail for a passing reason, such as a database that is down. So it is repeated
+    /// until it succeeds or newer properties arrive.
+    private void follow(Map<String, String> next, Duration pause) {
+        changing.lock();
+        try {
+            if (running && next.equals(config.get()) && !change(next, pause)) {
+                Duration longer = Collections.min(List.of(pause.multipliedBy(2), LAST_RETRY));
+                CompletableFuture.delayedExecutor(
+                                pause.toMillis(), MILLISECONDS, Thread::startVirtualThread)
+                        .execute(() -> follow(next, longer));
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /// @return false if the change failed and was undone
+    private boolean change(Map<String, String> next, Duration pause) {
         Map<String, String> last = applied;
-        Map<String, String> next = config.get();
         Set<String> changed =
                 Stream.concat(last.keySet().stream(), next.keySet().stream())
                         .filter(name -> !Objects.equals(last.get(name), next.get(name)))
                         .collect(Collectors.toCollection(TreeSet::new));
-        if (!running || changed.isEmpty()) {
-            return;
+        if (changed.isEmpty()) {
+            return true;
         }
         try {
             apply(next, changed);
             LOG.log(INFO, "The configuration has changed: " + changed);
-        } catch (RuntimeException e) {
+            return true;
+        } catch (RuntimeException | Error e) {
             LOG.log(
                     WARNING,
-                    "The change of %s is refused: %s. The last properties apply until it is corrected."
-                            .formatted(changed, NestedExceptionUtils.getMostSpecificCause(e)));
-            apply(last, changed);
+                    "The change of %s is refused: %s. The last properties apply; the next attempt is in %d s."
+                            .formatted(
+                                    changed,
+                                    NestedExceptionUtils.getMostSpecificCause(e),
+                                    pause.toSeconds()));
         }
+        try {
+            apply(last, changed);
+        } catch (RuntimeException | Error e) {
+            LOG.log(WARNING, "Not all beans have returned to the last properties.", e);
+        }
+        return false;
     }
 
     private void apply(Map<String, String> properties, Set<String> changed) {
@@ -112,12 +153,19 @@ final class ConfigFollower implements SmartLifecycle {
 
     /// Waits for a change in progress.
     @Override
-    public synchronized void stop() {
+    public void stop() {
         running = false;
+        try {
+            if (changing.tryLock(STOP_LIMIT.toMillis(), MILLISECONDS)) {
+                changing.unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
-    public synchronized boolean isRunning() {
+    public boolean isRunning() {
         return running;
     }
 

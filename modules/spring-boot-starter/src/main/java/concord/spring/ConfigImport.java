@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +22,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -75,6 +77,11 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
         beans.registerSingleton(
                 "concordConfigFollower",
                 new ConfigFollower(config, mark.getName(), context, early));
+        context.addApplicationListener(event -> {
+            if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
+                config.close(); // before the bean that has taken the store over
+            }
+        });
         // Also if the context fails before a bean has taken the store over.
         beans.registerDisposableBean(
                 "concordEarlyStore",
@@ -138,7 +145,7 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
     /// last spelling of a name, since Spring would not prefer that one.
     private static Map<String, String> properties(ConfigValues values) {
         Map<String, String> properties = new LinkedHashMap<>(values.properties());
-        Set<ConfigurationPropertyName> seen = new HashSet<>();
+        Set<List<Object>> seen = new HashSet<>();
         for (String text : List.copyOf(properties.keySet()).reversed()) {
             ConfigurationPropertyName name = ConfigurationPropertyName.adapt(text, '.');
             if (PropertyNames.isWithin(OWN, name)) {
@@ -146,10 +153,15 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
                         WARNING,
                         text + " is ignored: Concord's own properties cannot come from the store.");
                 properties.remove(text);
-            } else if (!seen.add(name)) {
+            } else if (!seen.add(List.of(name, dashed(text)))) {
                 properties.remove(text);
             }
         }
         return properties;
+    }
+
+    /// Tells `1-23` from `12-3`, which are one name to Spring's binder but not to `getProperty`.
+    private static String dashed(String name) {
+        return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])|_", "-").toLowerCase(Locale.ROOT);
     }
 }

@@ -1,5 +1,6 @@
 package concord.spring;
 
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Entry;
 import concord.core.Lifetime;
@@ -12,12 +13,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,10 @@ final class StoreCache extends AbstractValueAdaptingCache {
     /// The loads in progress in this process, by the key in the store.
     private final Map<String, CompletableFuture<@Nullable Object>> loads =
             new ConcurrentHashMap<>();
+
+    /// The keys whose loaders run on a thread. Those may ask for the same key again.
+    @SuppressWarnings("ThreadLocalUsage") // two caches may have equal keys in different stores
+    private final ThreadLocal<Set<String>> loading = ThreadLocal.withInitial(HashSet::new);
 
     StoreCache(String name, Store store, Duration ttl) {
         super(true);
@@ -81,10 +88,17 @@ final class StoreCache extends AbstractValueAdaptingCache {
                                     key,
                                     () -> CompletableFuture.completedFuture(call(key, loader)),
                                     Runnable::run)
-                            .join();
-        } catch (CompletionException e) {
+                            .get();
+        } catch (ExecutionException e) {
             ReflectionUtils.rethrowRuntimeException(Objects.requireNonNull(e.getCause()));
-            throw e;
+            throw new AssertionError(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ValueRetrievalException(
+                    key,
+                    loader,
+                    new ConcordException.Unavailable(
+                            "interrupted while another thread loaded " + key, e));
         }
     }
 
@@ -113,6 +127,9 @@ final class StoreCache extends AbstractValueAdaptingCache {
     private CompletableFuture<@Nullable Object> once(
             Object key, Supplier<? extends CompletableFuture<?>> loader, Executor executor) {
         String stored = CacheKeys.of(prefix, key);
+        if (loading.get().contains(stored)) {
+            return loader.get().<@Nullable Object>thenApply(value -> value);
+        }
         CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
         CompletableFuture<@Nullable Object> other = loads.putIfAbsent(stored, own);
         if (other != null) {
@@ -120,7 +137,8 @@ final class StoreCache extends AbstractValueAdaptingCache {
         }
         var unused =
                 CompletableFuture.completedFuture(key)
-                        .thenComposeAsync(it -> load(it, loader, executor), executor)
+                        .thenComposeAsync(
+                                it -> load(it, () -> marked(stored, loader), executor), executor)
                         .whenComplete((value, failure) -> {
                             loads.remove(stored);
                             if (failure == null) {
@@ -130,6 +148,16 @@ final class StoreCache extends AbstractValueAdaptingCache {
                             }
                         });
         return own;
+    }
+
+    private CompletableFuture<?> marked(
+            String stored, Supplier<? extends CompletableFuture<?>> loader) {
+        loading.get().add(stored);
+        try {
+            return loader.get();
+        } finally {
+            loading.get().remove(stored);
+        }
     }
 
     private CompletableFuture<@Nullable Object> load(

@@ -28,9 +28,19 @@ final class WhileLeaderMethods implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        boolean isSingleton = beans.containsBeanDefinition(name) && beans.isSingleton(name);
-        Set<Method> methods = isSingleton ? of(AopProxyUtils.ultimateTargetClass(bean)) : Set.of();
-        if (!methods.isEmpty() && registered.add(name)) {
+        Set<Method> methods = of(AopProxyUtils.ultimateTargetClass(bean));
+        if (methods.isEmpty()) {
+            return bean;
+        }
+        if (!beans.containsBeanDefinition(name)
+                || !beans.getMergedBeanDefinition(name).isSingleton()) {
+            throw new IllegalStateException(
+                    methods
+                            + " is @WhileLeader, but the bean "
+                            + name
+                            + " is no singleton; move the method to one");
+        }
+        if (registered.add(name)) {
             methods.forEach(method -> beans.getBean(Leader.class).whileLeader(work(bean, method)));
         }
         return bean;

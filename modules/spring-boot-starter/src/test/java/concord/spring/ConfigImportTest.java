@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -133,8 +134,10 @@ class ConfigImportTest {
 
     private static void awaitPair(ApplicationContext context, int both) {
         Pair pair = context.getBean(Pair.class);
-        Await.until("the change", () -> pair.both().equals(List.of(both, both)));
-        assertEquals(both, context.getBean(Plain.class).getMin());
+        Plain plain = context.getBean(Plain.class);
+        Await.until(
+                "the change",
+                () -> pair.both().equals(List.of(both, both)) && plain.getMin() == both);
     }
 
     @Test
@@ -150,6 +153,9 @@ class ConfigImportTest {
         }
         server.store().put("team/application/max-items", 1);
         server.store().put("team/shop/maxItems", 2);
+        server.store().put("team/shop/limit.1-23", 3);
+        server.store().put("team/shop/limit.12-3", 4);
+        server.store().put("team/shop/profiled", "stored");
         server.store().put("team/shop/shop.extra", true);
         server.store().put("team/shop/argument", "stored");
         server.store().put("team/shop/concord.client.token", "ignored");
@@ -158,6 +164,8 @@ class ConfigImportTest {
                 Files.writeString(
                         directory.resolve("a.properties"),
                         "p0=file\nspring.config.import=concord:team");
+
+        Files.writeString(directory.resolve("a-eu.properties"), "profiled=file");
 
         var context =
                 applications.start(
@@ -171,6 +179,8 @@ class ConfigImportTest {
                 List.of("application", "shop", "application,eu", "shop,eu", "shop,eu", "shop,eu"),
                 IntStream.range(0, 6).mapToObj(it -> environment.getProperty("p" + it)).toList());
         assertEquals("2", environment.getProperty("max-items"));
+        assertEquals("3", environment.getProperty("limit.1-23"));
+        assertEquals("file", environment.getProperty("profiled"));
         assertEquals("given", environment.getProperty("argument"));
         assertNull(environment.getProperty("concord.client.token"));
         assertTrue(context.containsBean("extra"));
@@ -226,6 +236,26 @@ class ConfigImportTest {
 
         write(context.getBean(Store.class), 8);
         awaitPair(context, 8);
+    }
+
+    static class FailsOnce {
+        private final AtomicBoolean failed = new AtomicBoolean();
+
+        @EventListener(EnvironmentChangeEvent.class)
+        void changed() {
+            if (!failed.getAndSet(true)) {
+                throw new NoClassDefFoundError("expected by the test");
+            }
+        }
+    }
+
+    @Test
+    void aRefreshThatFailsIsRepeated(CapturedOutput log) {
+        var context =
+                applications.start("concord.in-memory=true" + IMPORT, Beans.class, FailsOnce.class);
+        write(context.getBean(Store.class), 1);
+        Await.until("the refusal", () -> log.getAll().contains("is refused"));
+        awaitPair(context, 1);
     }
 
     @Test

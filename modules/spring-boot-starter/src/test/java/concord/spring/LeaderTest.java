@@ -15,13 +15,16 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.integration.leader.event.AbstractLeaderEvent;
+import org.springframework.scheduling.concurrent.ThreadPoolExecutorFactoryBean;
 
 /// The leader bean, its work and its events, in real applications.
 @Timeout(60)
@@ -147,5 +150,23 @@ class LeaderTest {
     void aMethodWithOtherParametersStopsTheStart() {
         String said = applications.failure(IN_MEMORY, Wrong.class);
         assertTrue(said.contains("must take no parameter, or the fencing token"), said);
+    }
+
+    @RefreshScope
+    static class Refreshed {
+        @WhileLeader
+        void run() {}
+    }
+
+    @Test
+    void workOfABeanThatIsReplacedStopsTheStart() {
+        String said = applications.failure(IN_MEMORY, Refreshed.class);
+        assertTrue(said.contains("is no singleton; move the method to one"), said);
+    }
+
+    @Test
+    void anApplicationWithAFactoryBeanStarts() {
+        var context = applications.start(IN_MEMORY, ThreadPoolExecutorFactoryBean.class);
+        assertFalse(context.getBean(ThreadPoolExecutor.class).isShutdown());
     }
 }

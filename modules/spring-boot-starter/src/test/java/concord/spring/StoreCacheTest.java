@@ -1,6 +1,8 @@
 package concord.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import concord.testkit.Await;
@@ -178,5 +180,25 @@ class StoreCacheTest {
         price.complete(9);
         assertEquals(List.of(9, 9, 9), List.of(first.join(), second.join(), prices.one("rum")));
         assertEquals(2, prices.calls());
+    }
+
+    @Test
+    void aLoaderMayAskForItsOwnKey() {
+        Prices prices = start().getBean(Prices.class);
+        assertEquals(8, prices.slow("tea", () -> prices.slow("tea", () -> 7) + 1));
+    }
+
+    record Login(String password) {
+        @Override
+        public String toString() {
+            return "Login";
+        }
+    }
+
+    @Test
+    void whatARecordHidesStaysHiddenAndStillTellsKeysApart() {
+        String key = CacheKeys.of("", new Login("secret"));
+        assertFalse(key.contains("secret"), key);
+        assertNotEquals(key, CacheKeys.of("", new Login("other")));
     }
 }

@@ -24,6 +24,8 @@ public final class Candidacy implements AutoCloseable {
     private final Thread thread;
 
     private volatile boolean closed;
+
+    /// The last term, which may have ended.
     private volatile @Nullable Term current;
 
     Candidacy(
@@ -89,7 +91,7 @@ public final class Candidacy implements AutoCloseable {
                 }
             } catch (InterruptedException e) {
                 // interrupted by close()
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.log(
                         failing || closed ? DEBUG : WARNING,
                         "The campaign of " + candidate + " failed. It is retried until closed.",
@@ -109,7 +111,6 @@ public final class Candidacy implements AutoCloseable {
                 term.awaitEnd();
             }
         } finally {
-            current = null;
             term.end();
             List<String> late = term.awaitWorkers(ttl);
             if (!late.isEmpty()) {
@@ -126,16 +127,26 @@ public final class Candidacy implements AutoCloseable {
     }
 
     /// Leaves the election, interrupting a running callback. A leader stops its work, runs `onLost`
-    /// and then resigns. Waits for all that, unless called from a callback or interrupted.
+    /// and then resigns. Waits for all that, unless called from a callback or interrupted. After
+    /// twice the TTL, it resigns without waiting for the callback.
     @Override
     public void close() {
         closed = true;
         if (thread.equals(Thread.currentThread())) {
             return;
         }
+        Optional.ofNullable(current).ifPresent(Term::dismissCaller);
         thread.interrupt();
+        resign();
         try {
-            thread.join();
+            if (!thread.join(ttl.multipliedBy(2))) {
+                LOG.log(
+                        WARNING,
+                        "A callback on "
+                                + thread.getName()
+                                + " does not return. The candidate leaves without it.");
+                Optional.ofNullable(current).ifPresent(Term::abandon);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -177,7 +177,7 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
         T next;
         try {
             next = view.apply(values);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(
                     WARNING,
                     "%s at revision %d is refused: %s. The last values apply until it is corrected."
@@ -193,7 +193,7 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     private void tell(Consumer<? super T> listener) {
         try {
             listener.accept(current);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(WARNING, "A listener of " + prefixes + " failed. It stays subscribed.", e);
         }
     }

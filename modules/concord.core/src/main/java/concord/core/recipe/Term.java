@@ -13,6 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 /// One leadership of a candidate, with the threads that work under it.
 final class Term {
 
+    /// The terms under which a thread works, outermost first.
+    private static final ThreadLocal<List<Term>> ENTERED = ThreadLocal.withInitial(ArrayList::new);
+
     private final Leadership leadership;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -59,7 +62,7 @@ final class Term {
     private boolean enter() {
         lock.lock();
         try {
-            return isValid() && workers.add(Thread.currentThread());
+            return isValid() && workers.add(Thread.currentThread()) && ENTERED.get().add(this);
         } finally {
             lock.unlock();
         }
@@ -69,8 +72,11 @@ final class Term {
         lock.lock();
         try {
             workers.remove(Thread.currentThread());
-            if (ended && !workers.contains(Thread.currentThread())) {
-                Thread.interrupted(); // it was meant for the work, not for its caller
+            List<Term> outer = ENTERED.get();
+            outer.removeLast();
+            // The interrupt was meant for this work, unless its caller is work that must end too.
+            if (ended && Thread.interrupted() && outer.stream().anyMatch(it -> it.ended)) {
+                Thread.currentThread().interrupt();
             }
             changed.signalAll();
         } finally {
@@ -90,6 +96,23 @@ final class Term {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Neither interrupts nor waits for the calling thread from now on.
+    void dismissCaller() {
+        lock.lock();
+        try {
+            workers.removeIf(Thread.currentThread()::equals);
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Ends the term and resigns, whatever its threads do.
+    void abandon() {
+        end();
+        leadership.close();
     }
 
     void awaitEnd() throws InterruptedException {
