@@ -47,6 +47,9 @@ public final class ConcordLockProvider implements LockProvider {
         private final Key key;
         private final long revision;
 
+        /// The minimum hold time counts from here, since the write may have waited for a leader.
+        private final long acquiredNanos = System.nanoTime();
+
         Held(LockConfiguration configuration, Key key, long revision) {
             super(configuration);
             this.key = key;
@@ -59,7 +62,7 @@ public final class ConcordLockProvider implements LockProvider {
         protected void doUnlock() {
             Condition own = Condition.modRevision(revision);
             Duration left =
-                    Duration.between(Instant.now(), lockConfiguration.getLockAtLeastUntil());
+                    lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - acquiredNanos);
             var unused =
                     left.isPositive()
                             ? store.put(Put.of(key, Value.of("done")).ttl(left).when(own))

@@ -50,4 +50,15 @@ class ConcordLockProviderTest {
         second.unlock();
         assertTrue(provider.lock(task(Duration.ZERO)).isPresent());
     }
+
+    @Test
+    void theMinimumTimeCountsFromALockThatWasGrantedLate() {
+        Instant asked = Instant.now().minus(Duration.ofMinutes(2));
+        provider.lock(
+                        new LockConfiguration(
+                                asked, "report", Duration.ofMinutes(5), Duration.ofMinutes(1)))
+                .orElseThrow()
+                .unlock();
+        assertTrue(provider.lock(task(Duration.ZERO)).isEmpty());
+    }
 }
