@@ -1,5 +1,7 @@
 package example.shop;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import concord.spring.Leader;
 import concord.spring.WhileLeader;
 import java.time.Duration;
@@ -12,7 +14,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class Dispatcher {
 
-    private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
     private final Leader leader;
 
@@ -27,13 +29,13 @@ class Dispatcher {
                 Thread.sleep(Duration.ofSeconds(1)); // stands for work that carries the token
             }
         } finally {
-            LOG.log(System.Logger.Level.INFO, "Stopped dispatching with token " + token);
+            LOG.info("Stopped dispatching with token {}", token);
         }
     }
 
     @EventListener
     void on(AbstractLeaderEvent event) {
-        LOG.log(System.Logger.Level.INFO, "Heard " + event.getClass().getSimpleName());
+        LOG.info("Heard {}", event.getClass().getSimpleName());
     }
 
     @GetMapping("/leader")

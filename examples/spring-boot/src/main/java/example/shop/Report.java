@@ -23,7 +23,7 @@ class Report {
     @SchedulerLock(
             name = "report",
             lockAtLeastFor = "${report.period:1h}",
-            lockAtMostFor = "${report.period:1h}")
+            lockAtMostFor = "${report.limit:2h}")
     public void write() {
         LOG.log(System.Logger.Level.INFO, "Writing the report of " + Instant.now());
         store.put("report", store.count(Range.prefix("stock/")));

@@ -174,7 +174,7 @@ class SamplesIT {
             assertFalse(shops.logs().contains("without having left"), shops::logs);
             List<Instant> runs = shops.runs();
             assertTrue(runs.size() > 3, shops::logs);
-            // ShedLock's period begins before the lock is written, which a new leader delays.
+            // The job logs a moment after its period has begun.
             Duration least = ShopDeployment.PERIOD.dividedBy(2);
             for (int i = 1; i < runs.size(); i++) {
                 assertTrue(runs.get(i - 1).plus(least).isBefore(runs.get(i)), runs::toString);

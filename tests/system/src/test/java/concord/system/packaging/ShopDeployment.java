@@ -69,7 +69,7 @@ final class ShopDeployment implements AutoCloseable {
                                     "node.id",
                                     name,
                                     "data.dir",
-                                    project.resolve(name).toString(),
+                                    project.resolve(port + "-" + name).toString(),
                                     "raft.host",
                                     address,
                                     "raft.port",
@@ -83,7 +83,8 @@ final class ShopDeployment implements AutoCloseable {
                             Map.of(
                                     "SPRING_PROFILES_ACTIVE", "cluster",
                                     "CONCORD_CLUSTER_SECRET", "the-secret-of-this-test",
-                                    "REPORT_PERIOD", PERIOD.toSeconds() + "s"));
+                                    "REPORT_PERIOD", PERIOD.toSeconds() + "s",
+"REPORT_LIMIT", 4 * PERIOD.toSeconds() + "s"));
             addresses.put(shop, address);
             added.add(shop);
             publish();
