@@ -62,7 +62,9 @@ public final class ConcordLockProvider implements LockProvider {
         protected void doUnlock() {
             Condition own = Condition.modRevision(revision);
             Duration left =
-                    lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - acquiredNanos);
+                    lockConfiguration
+                            .getLockAtLeastFor()
+                            .minusNanos(System.nanoTime() - acquiredNanos);
             var unused =
                     left.isPositive()
                             ? store.put(Put.of(key, Value.of("done")).ttl(left).when(own))

@@ -81,10 +81,14 @@ final class ShopDeployment implements AutoCloseable {
                                     "limits.operation-timeout",
                                     "60s"),
                             Map.of(
-                                    "SPRING_PROFILES_ACTIVE", "cluster",
-                                    "CONCORD_CLUSTER_SECRET", "the-secret-of-this-test",
-                                    "REPORT_PERIOD", PERIOD.toSeconds() + "s",
-"REPORT_LIMIT", 4 * PERIOD.toSeconds() + "s"));
+                                    "SPRING_PROFILES_ACTIVE",
+                                    "cluster",
+                                    "CONCORD_CLUSTER_SECRET",
+                                    "the-secret-of-this-test",
+                                    "REPORT_PERIOD",
+                                    PERIOD.toSeconds() + "s",
+                                    "REPORT_LIMIT",
+                                    4 * PERIOD.toSeconds() + "s"));
             addresses.put(shop, address);
             added.add(shop);
             publish();
