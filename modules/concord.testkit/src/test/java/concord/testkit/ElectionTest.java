@@ -198,7 +198,8 @@ class ElectionTest {
                 Candidacy inner =
                         new Election(store, "deputy", Duration.ofSeconds(6))
                                 .nominate("b", _ -> events.add("b won"), () -> {})) {
-            assertEquals(Set.of("a won", "b won"), Set.of(events.take(), events.take()));
+            List<String> both = List.of(events.take(), events.take());
+            assertEquals(Set.of("a won", "b won"), Set.copyOf(both));
             assertTrue(
                     outer.runIfLeader(_ -> {
                         assertTrue(
