@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -133,11 +134,16 @@ class ConfigImportTest {
     }
 
     private static void awaitPair(ApplicationContext context, int both) {
-        Pair pair = context.getBean(Pair.class);
-        Plain plain = context.getBean(Plain.class);
-        Await.until(
-                "the change",
-                () -> pair.both().equals(List.of(both, both)) && plain.getMin() == both);
+        Await.until("the change", () -> hasPair(context, both));
+    }
+
+    private static boolean hasPair(ApplicationContext context, int both) {
+        try {
+            return context.getBean(Pair.class).both().equals(List.of(both, both))
+                    && context.getBean(Plain.class).getMin() == both;
+        } catch (BeanCreationException e) {
+            return false; // a value that does not fit is being tried
+        }
     }
 
     @Test
