@@ -155,7 +155,13 @@ final class ClusterMode extends RatisMode implements ClusterView {
         this.leadershipTransfer = new LeadershipTransfer(self.id(), raft, followers, silence);
         this.router = new Router(raft::submit, member.committer(), links, this, member.common());
         this.barrier =
-                new ReadBarrier(this, links, member.applied(), member.readCompleter(), silence);
+                new ReadBarrier(
+                        this,
+                        links,
+                        member.applied(),
+                        member.readCompleter(),
+                        silence,
+                        member.steps()::timedBarrier);
         this.maintenance =
                 new ClusterMaintenance(
                         this,

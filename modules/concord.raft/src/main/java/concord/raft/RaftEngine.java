@@ -88,7 +88,6 @@ final class RaftEngine implements Engine, LogListener {
     private final HeapGuard heap;
     private final StartupHeapCheck startupHeap = new StartupHeapCheck();
     private final AppliedIndex applied;
-    private final TraceSteps steps;
     private final StateCheck check;
     private final RaftMode mode;
     private final AtomicReference<@Nullable String> stopped = new AtomicReference<>();
@@ -138,7 +137,7 @@ final class RaftEngine implements Engine, LogListener {
                         NetworkSettings.keptLogBytes(settings),
                         room,
                         this::purgeLog);
-        this.steps = new TraceSteps(node, observer);
+        TraceSteps steps = new TraceSteps(node, observer);
         this.logMachine =
                 new LogMachine(
                         machine, snapshots, this, clock, steps, new SkippedEntries(settings));
@@ -234,15 +233,13 @@ final class RaftEngine implements Engine, LogListener {
     public CompletableFuture<Void> barrier(Consistency level) {
         String why = stopped.get();
         return why == null
-                ? steps.timed(mode.barrier(level), level)
+                ? mode.barrier(level)
                 : CompletableFuture.failedFuture(new ConcordException.Unavailable(why));
     }
 
     @Override
     public CompletableFuture<Void> awaitedBarrier(Consistency level) {
-        return stopped.get() == null
-                ? steps.timed(mode.awaitedBarrier(level), level)
-                : barrier(level);
+        return stopped.get() == null ? mode.awaitedBarrier(level) : barrier(level);
     }
 
     @Override

@@ -79,23 +79,21 @@ public final class TraceSteps {
         observer.on(new Event.Traced(node, step, trace, start, end, index, true));
     }
 
-    /// Reports the duration of a read barrier, if it had to wait.
-    public CompletableFuture<Void> timed(CompletableFuture<Void> barrier, Consistency level) {
-        if (!barrier.isDone()) {
-            long start = System.nanoTime();
-            TraceContext trace = TraceContext.current();
-            var unused =
-                    barrier.whenComplete((ignored, failure) -> {
-                        long end = System.nanoTime();
-                        boolean passed = failure == null;
-                        observer.on(new Event.BarrierPassed(level, end - start, passed));
-                        if (trace.isSampled()) {
-                            observer.on(
-                                    new Event.Traced(
-                                            node, Step.BARRIER, trace, start, end, 0, passed));
-                        }
-                    });
-        }
+    /// Creates the future of a read that has to wait, which reports its duration when it completes.
+    public CompletableFuture<Void> timedBarrier(Consistency level) {
+        CompletableFuture<Void> barrier = new CompletableFuture<>();
+        long start = System.nanoTime();
+        TraceContext trace = TraceContext.current();
+        var unused =
+                barrier.whenComplete((ignored, failure) -> {
+                    long end = System.nanoTime();
+                    boolean passed = failure == null;
+                    observer.on(new Event.BarrierPassed(level, end - start, passed));
+                    if (trace.isSampled()) {
+                        observer.on(
+                                new Event.Traced(node, Step.BARRIER, trace, start, end, 0, passed));
+                    }
+                });
         return barrier;
     }
 }

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// advance.
 public final class AppliedIndex {
 
-    private static final CompletableFuture<Void> REACHED = CompletableFuture.completedFuture(null);
-
     /// @param number distinguishes waiters for the same index
     private record Waiter(long index, long number, CompletableFuture<Void> reached) {}
 
@@ -63,16 +61,6 @@ public final class AppliedIndex {
 
     private void noteEarliest() {
         earliest = waiters.isEmpty() ? Long.MAX_VALUE : waiters.getFirst().index;
-    }
-
-    /// Completes when the log is applied up to an index.
-    CompletableFuture<Void> await(long index) {
-        if (applied >= index) {
-            return REACHED;
-        }
-        CompletableFuture<Void> reached = new CompletableFuture<>();
-        await(index, reached);
-        return reached;
     }
 
     /// Completes a future when the log is applied up to an index. A future that fails first, for

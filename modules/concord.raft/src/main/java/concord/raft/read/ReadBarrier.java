@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// Delays reads until the local state satisfies their consistency level, on any member.
 ///
@@ -83,6 +84,7 @@ public final class ReadBarrier implements AutoCloseable {
     private final AppliedIndex applied;
     private final Executor completer;
     private final Duration limit;
+    private final Function<Consistency, CompletableFuture<Void>> waits;
 
     private final TermCheck terms;
     private final RequestCoalescer<Long> leaderRounds;
@@ -90,13 +92,20 @@ public final class ReadBarrier implements AutoCloseable {
 
     /// @param completer runs the callers' continuations
     /// @param limit the timeout of one request
+    /// @param waits creates the future of a read that has to wait, before the wait begins
     public ReadBarrier(
-            Raft raft, Links links, AppliedIndex applied, Executor completer, Duration limit) {
+            Raft raft,
+            Links links,
+            AppliedIndex applied,
+            Executor completer,
+            Duration limit,
+            Function<Consistency, CompletableFuture<Void>> waits) {
         this.raft = raft;
         this.links = links;
         this.applied = applied;
         this.completer = completer;
         this.limit = limit;
+        this.waits = waits;
         this.terms = new TermCheck(links, limit);
         RequestCoalescer.Timer timer = links.loop()::schedule;
         this.leaderRounds = new RequestCoalescer<>(() -> ask(Consistency.LEADER), timer);
@@ -120,9 +129,15 @@ public final class ReadBarrier implements AutoCloseable {
             return PASSED;
         }
         if (level == Consistency.LEADER && raft.isLeading()) {
-            return applied.await(raft.committedIndex());
+            long index = raft.committedIndex();
+            if (applied.get() >= index) {
+                return PASSED;
+            }
+            CompletableFuture<Void> reached = waits.apply(level);
+            applied.await(index, reached);
+            return reached;
         }
-        CompletableFuture<Void> passed = new CompletableFuture<>();
+        CompletableFuture<Void> passed = waits.apply(level);
         var unused =
                 readIndex(level)
                         .whenCompleteAsync(

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.spi.Event;
+import concord.raft.commit.TraceSteps;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,23 +30,23 @@ class AppliedIndexTest {
 
     @Test
     void theyAreReleasedAsTheLogIsApplied() {
-        CompletableFuture<Void> second = applied.await(2);
-        CompletableFuture<Void> first = applied.await(1);
-        CompletableFuture<Void> alsoFirst = applied.await(1);
+        CompletableFuture<Void> second = await(2);
+        CompletableFuture<Void> first = await(1);
+        CompletableFuture<Void> alsoFirst = await(1);
         applied.advance(1);
         assertTrue(first.isDone() && alsoFirst.isDone());
         assertFalse(second.isDone());
         applied.advance(3);
         second.join();
-        assertTrue(applied.await(3).isDone());
+        assertTrue(await(3).isDone());
         assertEquals(0, applied.waiting());
     }
 
     @Test
     void aCallerThatStopsWaitingIsForgotten() {
-        CompletableFuture<Void> other = applied.await(5);
-        CompletableFuture<Void> cancelled = applied.await(5);
-        CompletableFuture<Void> overdue = applied.await(4);
+        CompletableFuture<Void> other = await(5);
+        CompletableFuture<Void> cancelled = await(5);
+        CompletableFuture<Void> overdue = await(4);
         assertEquals(3, applied.waiting());
         cancelled.cancel(false);
         overdue.completeExceptionally(new IllegalStateException("time-out"));
@@ -59,9 +62,9 @@ class AppliedIndexTest {
     @Test
     void waitsEndWhenTheMemberStops() {
         var stopped = new ConcordException.Unavailable("stopped");
-        CompletableFuture<Void> waits = applied.await(5);
+        CompletableFuture<Void> waits = await(5);
         applied.fail(stopped);
-        CompletableFuture<Void> comes = applied.await(5);
+        CompletableFuture<Void> comes = await(5);
         for (CompletableFuture<Void> each : List.of(waits, comes)) {
             assertTrue(each.isDone());
             assertSame(stopped, assertThrows(CompletionException.class, each::join).getCause());
@@ -80,7 +83,8 @@ class AppliedIndexTest {
                                 links,
                                 applied,
                                 Runnable::run,
-                                Duration.ofSeconds(10));
+                                Duration.ofSeconds(10),
+                                _ -> new CompletableFuture<>());
                 CompletableFuture<Void> read = barrier.pass(level);
                 CompletableFuture<Void> patient = barrier.pass(level);
                 assertEquals(2, applied.waiting());
@@ -90,6 +94,34 @@ class AppliedIndexTest {
             }
             assertEquals(0, applied.waiting());
         }
+    }
+
+    @Test
+    void aRoundThatEndsBeforeItsCallerContinuesIsReported() {
+        List<Event> events = new ArrayList<>();
+        applied.advance(Long.MAX_VALUE - 1);
+        try (Links links = new Links("n1", () -> "", null, 0)) {
+            ReadBarrier barrier =
+                    new ReadBarrier(
+                            new Leader(true),
+                            links,
+                            applied,
+                            Runnable::run,
+                            Duration.ofSeconds(10),
+                            new TraceSteps("n1", events::add)::timedBarrier);
+            assertTrue(barrier.pass(Consistency.LEADER).isDone());
+            assertEquals(List.of(), events);
+            assertTrue(barrier.pass(Consistency.STRONG).isDone());
+            assertEquals(
+                    List.of(Event.BarrierPassed.class),
+                    events.stream().map(Event::getClass).toList());
+        }
+    }
+
+    private CompletableFuture<Void> await(long index) {
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        applied.await(index, reached);
+        return reached;
     }
 
     /// A standalone leader with committed entries that are not applied yet.

@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,8 @@ class ShortReadTest {
                         links,
                         new AppliedIndex(Runnable::run),
                         Runnable::run,
-                        Duration.ofSeconds(1));
+                        Duration.ofSeconds(1),
+                        _ -> new CompletableFuture<>());
         return barrier.readIndex(asker, term).getNow(-1L) == COMMITTED;
     }
 
