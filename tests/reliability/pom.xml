@@ -147,4 +147,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For build order: beside the system tests, the members of a fault run get no processor. -->
+    <profile>
+      <id>long</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.concord</groupId>
+          <artifactId>concord-system-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -283,12 +283,19 @@ public final class Fleet {
             isStuck = true;
             journal.anomaly(
                     existing.stream()
-                            .map(it -> "    " + it.name() + " " + probe.status(it))
+                            .map(this::describe)
                             .collect(joining("\n", otherwise + ": " + members() + "\n", "")));
         }
         if (isStuck) {
             throw new Stuck();
         }
+    }
+
+    private String describe(Machine machine) {
+        return "    "
+                + machine.name()
+                + " "
+                + (ready.contains(machine) ? probe.status(machine) : machine.lastLines());
     }
 
     static String names(List<Machine> machines) {

@@ -310,7 +310,9 @@ class SamplesIT {
                 + System.getProperty("java.home")
                 + "; "
                 + command.replace("mvn ", "mvn -B -s " + settings + " ")
-                        .replace("java ", Shop.java() + " ");
+                        .replace(
+                                "java ",
+                                Shop.java() + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ");
     }
 
     private static void everyJarIsAModule(Path modules) {

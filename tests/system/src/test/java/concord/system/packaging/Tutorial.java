@@ -2,7 +2,6 @@ package concord.system.packaging;
 
 import static java.util.Objects.requireNonNull;
 
-import concord.image.Image;
 import concord.testkit.ShellExample;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,9 @@ final class Tutorial implements AutoCloseable {
 
     private static final Pattern FILE =
             Pattern.compile("`([\\w./]+)`:\n\n```\\w+\n(.*?)```", Pattern.DOTALL);
+
+    /// Three applications start at once, while other tests use the same cores.
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /// Runs a command in the project, and returns what it prints.
     interface Shell {
@@ -37,13 +39,16 @@ final class Tutorial implements AutoCloseable {
             Files.writeString(path, file.group(2));
         }
         for (ShellExample example : ShellExample.of(page)) {
-            long deadline = System.nanoTime() + Image.PATIENCE.toNanos();
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
             String printed = shell.run(example.command(), project);
             while (example.command().endsWith("| sort")
                     && !example.isPrinted(printed)
                     && deadline - System.nanoTime() > 0) {
                 Thread.sleep(Duration.ofMillis(500));
                 printed = shell.run(example.command(), project);
+            }
+            if (!example.isPrinted(printed)) {
+                IO.println(shell.run("tail -n 40 *.log || true", project));
             }
             example.assertPrinted(printed);
         }
