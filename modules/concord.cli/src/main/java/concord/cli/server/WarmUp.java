@@ -25,8 +25,11 @@ final class WarmUp {
     /// The system property with which the launcher asks for it.
     static final String PROPERTY = "concord.warm-up";
 
-    private static final int ROUNDS = 800;
-    private static final int CALLS = 800;
+    private static final int ROUNDS = 300;
+    private static final int CALLS = 400;
+
+    /// More revisions than the members take for themselves when they start.
+    private static final int CALLERS_REVISIONS = 10;
 
     private static final Map<String, String> SCRATCH =
             Map.of(
@@ -53,11 +56,23 @@ final class WarmUp {
     private static void run(Concord member, List<EndpointProvider> endpoints) {
         try {
             callScratch(member.settings(), endpoints, CALLS);
-            member.warmUp(ROUNDS); // last, because it needs a leader
+            commitUntilCalled(member, ROUNDS); // last, because it needs a leader
         } catch (IOException | ConcordException e) {
             System.getLogger("concord")
                     .log(System.Logger.Level.DEBUG, "the warm-up has ended early", e);
         }
+    }
+
+    /// Real writes warm the same code, and must not compete with these rounds.
+    ///
+    /// @return the number of rounds that were made
+    static int commitUntilCalled(Concord member, int rounds) {
+        long end = member.status().revision() + CALLERS_REVISIONS;
+        int round = 0;
+        for (; round < rounds && member.status().revision() < end; round++) {
+            member.warmUp(1);
+        }
+        return round;
     }
 
     /// Calls a scratch copy of each server that these settings turn on.
