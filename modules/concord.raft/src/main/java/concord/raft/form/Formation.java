@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// With `cluster.autopilot`, any number of members may start beside a cluster that they cannot
 /// reach. So every discovered address must answer and agree, also those that will join later. A
-/// member that has vanished from discovery is not waited for.
+/// member that has vanished from discovery is waited for at most a minute.
 public final class Formation {
 
     static final Duration CALL_LIMIT = Duration.ofSeconds(2);
@@ -53,6 +53,9 @@ public final class Formation {
     private static final int QUICK_POLLS = 100;
 
     private static final long QUICK_PAUSE_MILLIS = 40;
+
+    /// Longer than a cached DNS answer lasts, which may lack a proposer that is only slow.
+    private static final long VANISHED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// The expected number of members for a member that may only be added to a cluster.
     public static final int NEVER = Integer.MAX_VALUE;
@@ -91,6 +94,11 @@ public final class Formation {
     private final Links links;
     private final Consent consent;
     private final Map<Peer, Capabilities> reported = new ConcurrentHashMap<>();
+
+    /// Another member's proposal, and when that member last answered.
+    private @Nullable Agreement awaited;
+
+    private long heardNanos;
 
     public Formation(
             Peer self,
@@ -148,6 +156,9 @@ public final class Formation {
         Agreement invited = consent.invitation(); // first: the answers must be newer
         Agreement before = consent.agreed();
         Survey others = ask(before == null ? consent.abandoned() : before);
+        if (others.has(this::isOfAnother)) {
+            consent.sawCluster();
+        }
         Agreement agreed = consent.agreed();
         if (agreed == null && consent.invitation() != null) {
             if (invited != null) {
@@ -191,7 +202,13 @@ public final class Formation {
 
     /// Whether the proposer has vanished or given up.
     private boolean isAbandoned(Agreement agreed, Survey others) {
+        boolean answers = others.has(it -> it.node().equals(agreed.coordinator()));
+        if (answers || !agreed.equals(awaited)) {
+            awaited = agreed;
+            heardNanos = System.nanoTime();
+        }
         return rules.autopilot
+                && (answers || System.nanoTime() - heardNanos > VANISHED_NANOS)
                 && others.rulesOut(it ->
                         it.node().equals(agreed.coordinator())
                                 && it.agreed().equals(agreed.cluster()));
@@ -329,7 +346,6 @@ public final class Formation {
     }
 
     private void found(Introduction other) throws IOException {
-        consent.sawCluster();
         if (other.knows(self.id())) {
             consent.fail(
                     "cluster '"

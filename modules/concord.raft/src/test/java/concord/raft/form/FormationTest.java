@@ -1,8 +1,10 @@
 package concord.raft.form;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.ConcordException;
 import concord.raft.Durable;
 import concord.raft.discovery.StaticDiscovery;
 import concord.raft.disk.DataDirectory;
@@ -13,6 +15,7 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.Request;
+import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,8 +34,10 @@ import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Member n1 has proposed a cluster, was down, and finds that n2 is in another one meanwhile.
+/// Member n1 has a stored agreement, and n2 is in a cluster without it.
 class FormationTest {
 
     private static final String PROPOSED = ClusterId.random().toString();
@@ -81,6 +86,35 @@ class FormationTest {
             assertEquals(Optional.of(new Agreement(FORMED, "n2", List.of(), 10)), data.formation());
         } finally {
             other.shutdownNow();
+        }
+    }
+
+    /// n1 is a witness of n2's cluster, and its cached discovery lists only itself.
+    @ParameterizedTest
+    @CsvSource({"true, has seen it", "false, Waiting for member n2"})
+    void aWitnessWithAnOldListFormsNoSecondCluster(boolean answers, String wait)
+            throws IOException {
+        Optional<Server> other = answers ? Optional.of(serve()) : Optional.empty();
+        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
+                Links links = new Links("n1", () -> "", null, 1 << 20)) {
+            data.keepFormation(new Agreement(FORMED, "n2", List.of(n2, n3)).text());
+            var rules = new Formation.Rules("test", 1, false, true);
+            var formation =
+                    new Formation(
+                            n1,
+                            rules,
+                            new Waiting(Duration.ofMillis(1)),
+                            StaticDiscovery.of(MemberList.parse(n1.toString())),
+                            links,
+                            new Consent(n1, rules, links, data));
+            Await.until(
+                    wait,
+                    () ->
+                            assertThrows(ConcordException.OpenFailed.class, formation::await)
+                                    .toString()
+                                    .contains(wait));
+        } finally {
+            other.ifPresent(Server::shutdownNow);
         }
     }
 
