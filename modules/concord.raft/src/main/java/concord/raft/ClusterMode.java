@@ -513,7 +513,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
     public void leave() {
         Enrolment own = enrolment;
         if (own != null && settings.get(ClusterSettings.LEAVE_ON_STOP)) {
-            own.leave(() -> !isMember() || lostMajority().isPresent());
+            // A voter waits for the majority to return, which may need its disk.
+            own.leave(() -> !isMember() || (!roster().votes() && lostMajority().isPresent()));
         }
     }
 

@@ -67,10 +67,20 @@ record Roster(
         return now == configuration && addresses.version() == moves;
     }
 
-    /// The view of the member that has this roster.
+    /// Whether the member that has this roster votes in either half.
+    boolean votes() {
+        return voters.stream().anyMatch(ReadBarrier.Electorate::hasSelf);
+    }
+
+    /// The view of the member that has this roster. During a change it has the new voters, unless
+    /// the old ones have lost their majority.
     Quorum quorum(Predicate<String> isMissing, boolean autopilot, List<Quorum.Decision> decisions) {
+        List<String> old =
+                configuration == null ? List.of() : Lineup.names(configuration.getPreviousPeers());
+        boolean isOldLost =
+                !old.isEmpty() && 2 * old.stream().filter(isMissing).count() >= old.size();
         return new Quorum(
-                current(RaftPeerRole.FOLLOWER),
+                isOldLost ? old : current(RaftPeerRole.FOLLOWER),
                 current(RaftPeerRole.LISTENER),
                 names.stream().filter(isMissing).toList(),
                 autopilot,

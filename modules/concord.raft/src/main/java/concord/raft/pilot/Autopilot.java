@@ -60,6 +60,7 @@ public final class Autopilot {
     // Confined to the thread that ticks.
     private final Map<String, Long> silentSince = new HashMap<>();
     private final Map<String, Long> unreadySince = new HashMap<>();
+    private final Map<String, Long> leavingSince = new HashMap<>();
     private long plannedNanos = System.nanoTime();
 
     /// When this member was last seen to be no leader, or not leaving.
@@ -169,6 +170,7 @@ public final class Autopilot {
         if (!leads) {
             silentSince.clear();
             unreadySince.clear();
+            leavingSince.clear();
         } else if (!isBusy && (hasNews || now - plannedNanos > INTERVAL_NANOS)) {
             hasNews = false;
             plannedNanos = now;
@@ -200,6 +202,7 @@ public final class Autopilot {
         }
         silentSince.keySet().retainAll(members);
         unreadySince.keySet().retainAll(members);
+        leavingSince.keySet().retainAll(voters);
         List<Seat> seats = members.stream().map(id -> seat(id, voters.contains(id), now)).toList();
         List<Peer> applicants = applicants(before);
         Planner.plan(node, seats, applicants.stream().map(Peer::id).toList(), target)
@@ -213,6 +216,7 @@ public final class Autopilot {
     private Seat seat(String id, boolean votes, long now) {
         Wish wish = wishes.get(id);
         boolean isLeaving = wish != null && wish.isLeaving;
+        lasted(leavingSince, id, votes && isLeaving, now);
         if (!id.equals(node)) {
             return new Seat(id, votes, health(id, votes, now), isLeaving);
         }
@@ -229,7 +233,10 @@ public final class Autopilot {
         if (unready < 0) {
             return Health.READY;
         }
-        return unready > Math.min(graceNanos, DOWN_NANOS) ? Health.DOWN : Health.UNSURE;
+        // A leaving voter waits that long in all, however many learners join meanwhile.
+        boolean isLate =
+                !votes && leavingSince.values().stream().anyMatch(it -> now - it > DOWN_NANOS);
+        return isLate || unready > Math.min(graceNanos, DOWN_NANOS) ? Health.DOWN : Health.UNSURE;
     }
 
     /// For how long a condition has held for a member, or -1 if it does not.

@@ -108,7 +108,7 @@ public final class Enrolment {
 
     /// Waits until the cluster has handed this member's leadership and vote to others.
     ///
-    /// @param isHopeless whether no majority answers
+    /// @param isHopeless whether waiting for a leader is of no use
     public void leave(BooleanSupplier isHopeless) {
         isLeaving = true;
         long end = System.nanoTime() + LEAVE_LIMIT.toNanos();

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -175,6 +177,27 @@ class AutopilotTest {
             assertMentions(
                     assertThrows(CompletionException.class, opening::join),
                     "Waiting until every discovered address answers");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aLeavingVoterOutwaitsAShortLossOfTheMajority() {
+        try (Fleet fleet =
+                new Fleet(directory)
+                        .set("cluster.bootstrap-expect", "2")
+                        .set("cluster.leave-on-stop", "true")) {
+            fleet.start("a", "b").awaitRest(2);
+            Concord leaver = fleet.get("a");
+            fleet.network().isolate(fleet.id("b"));
+            Await.until("the loss", () -> leaver.quorum().tolerance() < 0);
+
+            var stop =
+                    CompletableFuture.runAsync(() -> fleet.stop("a"), Thread.ofPlatform()::start);
+            assertThrows(TimeoutException.class, () -> stop.get(5, TimeUnit.SECONDS));
+            fleet.network().heal();
+            stop.join();
+            fleet.awaitRest(1);
         }
     }
 
