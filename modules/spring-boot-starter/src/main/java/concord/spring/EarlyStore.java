@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -19,6 +20,7 @@ import org.springframework.core.env.Environment;
 final class EarlyStore {
 
     private final LateObservers observers = new LateObservers();
+    private final Runnable atShutdown = this::close;
     private @Nullable Concord member;
     private @Nullable Client client;
     private volatile boolean taken;
@@ -38,6 +40,8 @@ final class EarlyStore {
                             environment,
                             List.of(early.observers),
                             discovery(environment, bootstrap));
+            // It may vote already, and Spring closes no context before its refresh has begun.
+            SpringApplication.getShutdownHandlers().add(early.atShutdown);
         }
         return early;
     }
@@ -64,6 +68,7 @@ final class EarlyStore {
     Concord member(List<Observer> beans) {
         Concord opened = Objects.requireNonNull(member);
         observers.attach(beans, opened);
+        SpringApplication.getShutdownHandlers().remove(atShutdown);
         taken = true;
         return opened;
     }

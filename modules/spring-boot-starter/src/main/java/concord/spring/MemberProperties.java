@@ -81,7 +81,7 @@ final class MemberProperties {
         }
     }
 
-    private static boolean isOn(Environment environment, String property) {
+    static boolean isOn(Environment environment, String property) {
         return Binder.get(environment)
                 .bind(name(property), Bindable.of(Boolean.class))
                 .orElse(false);

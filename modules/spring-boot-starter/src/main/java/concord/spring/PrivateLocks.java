@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /// Notices that a standalone member hands out locks. They exclude nothing in another instance of
@@ -41,9 +40,10 @@ final class PrivateLocks {
 
     /// The observer for a member with these properties, if it needs one.
     Optional<Observer> observer(Environment environment) {
-        boolean isDeclared =
-                Binder.get(environment).bind(SINGLE_INSTANCE, Boolean.class).orElse(false);
-        return isDeclared || !ClusterSettings.isStandalone(MemberProperties.of(environment))
+        boolean isPrivate =
+                MemberProperties.isOn(environment, "in-memory")
+                        || ClusterSettings.isStandalone(MemberProperties.of(environment));
+        return !isPrivate || MemberProperties.isOn(environment, "single-instance")
                 ? Optional.empty()
                 : Optional.of(new Puts());
     }

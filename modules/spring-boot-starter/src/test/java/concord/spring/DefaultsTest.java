@@ -68,7 +68,12 @@ class DefaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"concord.readiness=true", "spring.config.import=concord:"})
+    @ValueSource(
+            strings = {
+                "concord.readiness=true",
+                "spring.config.import=concord:",
+                "concord.in-memory=true concord.cluster.members=n1@127.0.0.1:1"
+            })
     void aStandaloneMemberWarnsOnceWhenItHandsOutLocks(String property, CapturedOutput log) {
         var context = applications.start("concord.data.dir=" + directory + " " + property);
         context.getBean(Store.class).put("locksmith", 1);
