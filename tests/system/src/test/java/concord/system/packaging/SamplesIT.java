@@ -140,7 +140,7 @@ class SamplesIT {
         }
     }
 
-    /// `-Dshop.instances=20` grows it further.
+    /// `-Dshop.instances=20` adds a surge, and grows it further.
     @Test
     @Timeout(1200)
     void springBootInstancesComeAndGoAndTheirJobRunsOnceInAPeriod() throws Exception {
@@ -150,6 +150,11 @@ class SamplesIT {
             shops.stop(shops.instances().subList(0, 1)); // rolling
             shops.start(1);
             shops.awaitTolerance();
+            if (Integer.getInteger("shop.instances") != null) {
+                shops.start(1); // surge
+                shops.stop(shops.instances().subList(0, 1));
+                shops.awaitTolerance();
+            }
             shops.kill(withRole("follower", shops));
             List<Shop> blue = shops.instances();
             while (shops.instances().size() < Integer.getInteger("shop.instances", 4)) {
