@@ -1,6 +1,8 @@
 package concord.cli.data;
 
 import com.fasterxml.jackson.core.JsonToken;
+import concord.cli.shell.Durations;
+import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Put;
@@ -154,7 +156,7 @@ record ImportedLine(
                         options.key(form.key(fields).bytes()),
                         form.value(fields, options.raw()),
                         fields.given("expires_at").map(ImportedLine::moment),
-                        fields.given("ttl").filter(ttl -> !isNone(ttl)).map(JsonSlice::ttl),
+                        fields.given("ttl").filter(ttl -> !isNone(ttl)).map(ImportedLine::duration),
                         fields.given("lease").filter(lease -> !isNone(lease)).isPresent(),
                         fields.all().keySet().stream()
                                 .filter(name -> isIgnored(fields, name))
@@ -185,6 +187,22 @@ record ImportedLine(
     private static boolean isNone(JsonSlice number) {
         String text = number.value().toString();
         return text.equals("-1") || text.equals("0") || text.equals("\"0\"");
+    }
+
+    /// Seconds, or a text that `put --ttl` takes.
+    private static Duration duration(JsonSlice ttl) {
+        if (ttl.first() != JsonToken.VALUE_STRING) {
+            return ttl.ttl();
+        }
+        try {
+            Duration time = Durations.parse("ttl", ttl.text());
+            if (!time.isPositive()) {
+                throw ttl.refused("must be positive; omit it for a key that does not expire");
+            }
+            return time;
+        } catch (UsageException e) {
+            throw new ConcordException.InvalidRequest(String.valueOf(e.getMessage()));
+        }
     }
 
     /// Also accepts a space for the `T`, and an offset without a colon, as `date +%z` prints it.

@@ -3,6 +3,7 @@ package concord.cli.data;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
@@ -49,6 +50,10 @@ final class ImportedRows implements ImportSource {
         try {
             rows =
                     CsvFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxStringLength(Integer.MAX_VALUE)
+                                            .build())
                             .enable(CsvParser.Feature.SKIP_EMPTY_LINES)
                             .enable(CsvParser.Feature.TRIM_SPACES)
                             .build()

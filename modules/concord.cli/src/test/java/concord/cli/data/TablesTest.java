@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.cli.Commands;
 import concord.core.Settings;
+import concord.core.Store;
 import concord.core.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +87,23 @@ class TablesTest {
         assertTrue(said.contains("line 3 of standard input: the row does not match"), said);
         assertTrue(said.contains("nothing was imported"), said);
         assertEquals(0, concord.member().status().keys());
+    }
+
+    @Test
+    void takeATtlAsPutDoes() {
+        concord.typing("key,value,ttl\na,1,1h\n").run("import", "-").ok();
+
+        Store store = concord.member().store();
+        Instant end = store.get("a").orElseThrow().expiresAt().orElseThrow();
+        assertEquals(1, Duration.between(store.now(), end).plusMinutes(5).toHours());
+        concord.typing("key,value,ttl\na,1,0s\n").run("import", "-").failed();
+    }
+
+    @Test
+    void haveCellsOfMoreThanTwentyMillionCharacters() {
+        concord.typing("key,encoding,value\na,base64," + "AAAA".repeat(5_100_000) + "\n");
+
+        assertEquals("1 would be imported", concord.run("import", "--dry-run", "-").ok());
     }
 
     @Test

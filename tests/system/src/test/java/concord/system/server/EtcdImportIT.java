@@ -16,9 +16,6 @@ import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.ServerProcess;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -146,19 +143,33 @@ class EtcdImportIT {
     void copiesALeaseWithANegativeId() throws Exception {
         Etcdctl etcd = restartEtcd(port, false);
         etcd.run("put first v");
-        HttpRequest grant =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v3/lease/grant"))
-                        .POST(HttpRequest.BodyPublishers.ofString("{\"ID\": -7, \"TTL\": 600}"))
-                        .build();
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            assertEquals(
-                    200, http.send(grant, HttpResponse.BodyHandlers.discarding()).statusCode());
-        }
+        post("lease/grant", "{\"ID\": -7, \"TTL\": 600}");
         etcd.run("put leased v --lease=-7");
 
         assertEnds(concord("import --from-etcd 127.0.0.1:" + port), 0, "imported");
         assertEquals(List.of(Key.of("leased")), store.leases().keys(-7));
+    }
+
+    @Test
+    void readsAValueOfMoreThanTwentyMillionCharacters() throws Exception {
+        restartEtcd(port, false).run("put first v");
+        post("kv/put", "{\"key\": \"YQ==\", \"value\": \"" + "AAAA".repeat(5_100_000) + "\"}");
+
+        assertEnds(concord("import --dry-run --from-etcd 127.0.0.1:" + port), 0, "2 keys would");
+    }
+
+    @Test
+    void followsPastACompactionOfChangesOutsideThePrefix() throws Exception {
+        ServerProcess follower = follow(restartEtcd(port, false), " --prefix app/");
+
+        Etcdctl unreachable = restartEtcd(ports.get(1), false);
+        unreachable.run("put other v");
+        unreachable.run("compaction --physical 4");
+        unreachable.run("put app/later v");
+        restartEtcd(port, false);
+
+        Await.until("the write is copied", () -> store.get("app/later").isPresent());
+        assertEnds(follower.terminate(), 0, "complete: 3 keys at etcd revision 5");
     }
 
     @Test
@@ -199,6 +210,18 @@ class EtcdImportIT {
         return follower;
     }
 
+    private void post(String method, String body) throws Exception {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v3/" + method))
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build();
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            assertEquals(
+                    200, http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode());
+        }
+    }
+
     private static void assertBytesKept() {
         Key binary = Key.of(new byte[] {-1, 0});
         assertEquals(Value.raw(new byte[] {-2}), store.get(binary).orElseThrow().value());
@@ -228,28 +251,8 @@ class EtcdImportIT {
     /// Kills etcd if it runs, and starts it with the same data.
     private Etcdctl restartEtcd(int clientPort, boolean tls) {
         etcds.forEach(etcd -> etcd.kill().end());
+        etcds.add(Etcd.start(directory, clientPort, ports.getLast(), tls));
         String url = (tls ? "https" : "http") + "://127.0.0.1:" + clientPort;
-        String flags =
-                """
-                --listen-client-urls %1$s --advertise-client-urls %1$s --listen-peer-urls %2$s
-                --initial-advertise-peer-urls %2$s --initial-cluster default=%2$s
-                --heartbeat-interval 10 --election-timeout 100 --bcrypt-cost 4
-                """
-                        .formatted(url, "http://127.0.0.1:" + ports.getLast());
-        if (tls) {
-            flags += "--cert-file server.pem --key-file server-key.pem --trusted-ca-file ca.pem";
-        }
-        List<String> command = List.of(("etcd " + flags.strip()).split("\\s", -1));
-        etcds.add(ServerProcess.run(Path.of("/usr/bin/env"), directory, Map.of(), command));
-        Await.until("etcd listens", () -> listens(clientPort));
         return new Etcdctl(directory, "--endpoints " + url + (tls ? Etcdctl.TLS : ""));
-    }
-
-    private static boolean listens(int port) {
-        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

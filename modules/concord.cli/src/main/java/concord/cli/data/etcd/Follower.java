@@ -129,7 +129,8 @@ public final class Follower {
             throw new IOException(
                     "etcd canceled the watch: " + response.path("cancel_reason").asText());
         }
-        if (!skipToHead()) {
+        // The compacted revisions may all be outside the prefix.
+        if (!skipToHead() && !skipTo(source.unchangedUntil(position, compacted))) {
             throw new IOException(
                     "etcd has compacted its history up to revision "
                             + compacted
@@ -166,9 +167,12 @@ public final class Follower {
 
     /// Moves to etcd's current revision, if the copy already holds its content.
     private boolean skipToHead() throws IOException, InterruptedException {
-        Optional<Position> head = source.unchangedSince(position);
-        head.ifPresent(this::moveTo);
-        return head.isPresent();
+        return skipTo(source.unchangedSince(position));
+    }
+
+    private boolean skipTo(Optional<Position> unchanged) {
+        unchanged.ifPresent(this::moveTo);
+        return unchanged.isPresent();
     }
 
     private void moveTo(Position next) {

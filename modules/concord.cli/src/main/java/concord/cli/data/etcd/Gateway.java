@@ -2,7 +2,9 @@ package concord.cli.data.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,7 +31,16 @@ import javax.net.ssl.SSLContext;
 /// every call is safe to repeat. Only [#stopRetrying] is thread-safe.
 public final class Gateway implements AutoCloseable {
 
-    static final ObjectMapper JSON = new ObjectMapper();
+    /// Only etcd and the store limit the length of a value.
+    static final ObjectMapper JSON =
+            new ObjectMapper(
+                    JsonFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxStringLength(Integer.MAX_VALUE)
+                                            .build())
+                            .build());
+
     static final Duration PAUSE = Duration.ofMillis(250);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -157,7 +168,7 @@ public final class Gateway implements AutoCloseable {
 
     private JsonNode post(String method, ObjectNode body) throws IOException, InterruptedException {
         HttpResponse<byte[]> response = send(request(method, body));
-        JsonNode json = parse(response.body());
+        JsonNode json = parse(method, response);
         int status = response.statusCode();
         String cluster = json.path("header").path("cluster_id").asText();
         if (status != 200 || cluster.isEmpty()) {
@@ -225,10 +236,16 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private static JsonNode parse(byte[] body) throws IOException {
+    /// An error may be plain text, as from a proxy.
+    private JsonNode parse(String method, HttpResponse<byte[]> response) throws IOException {
         try {
-            return JSON.readTree(body);
+            return JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
+            if (response.statusCode() == 200) {
+                throw new RefusedException(
+                        "the response of %s to %s cannot be parsed: %s\ncheck that this is a client URL of etcd, and connect without a proxy"
+                                .formatted(member(), method, e.getOriginalMessage()));
+            }
             return JSON.missingNode();
         }
     }

@@ -35,17 +35,29 @@ public record Source(Gateway gateway, Range range) {
     /// newer, and none is missing. A watch's progress reports could not prove that, because they
     /// can overtake events in older versions of etcd.
     Optional<Position> unchangedSince(Position earlier) throws IOException, InterruptedException {
-        Position head = head();
-        if (head.keys != earlier.keys || head.revision <= earlier.revision) {
-            return Optional.of(head).filter(earlier::equals);
+        return unchanged(earlier, head());
+    }
+
+    /// Like [#unchangedSince], but only up to a past revision.
+    Optional<Position> unchangedUntil(Position earlier, long revision)
+            throws IOException, InterruptedException {
+        ObjectNode count = bounds().put("count_only", true).put("revision", revision);
+        return unchanged(
+                earlier, new Position(revision, position(gateway.call("kv/range", count)).keys));
+    }
+
+    private Optional<Position> unchanged(Position earlier, Position later)
+            throws IOException, InterruptedException {
+        if (later.keys != earlier.keys || later.revision <= earlier.revision) {
+            return Optional.of(later).filter(earlier::equals);
         }
         ObjectNode request =
-                bounds().put("revision", head.revision)
+                bounds().put("revision", later.revision)
                         .put("min_mod_revision", earlier.revision + 1)
                         .put("keys_only", true)
                         .put("limit", 1);
         return gateway.call("kv/range", request).path("kvs").isEmpty()
-                ? Optional.of(head)
+                ? Optional.of(later)
                 : Optional.empty();
     }
 
