@@ -95,9 +95,9 @@ public final class Call implements AutoCloseable {
         return given.matchedOptionValue(name, List.of());
     }
 
-    /// Whether a flag is set.
+    /// Whether a flag or an option is given, other than as `--flag=false`.
     public boolean flag(String name) {
-        return given.hasMatchedOption(name);
+        return !given.<Object>matchedOptionValue(name, false).equals(false);
     }
 
     /// Returns an integer option.
