@@ -58,6 +58,9 @@
     <helidon.version>4.5.0</helidon.version>
     <ratis.version>3.3.0</ratis.version>
     <re2j.version>1.8</re2j.version>
+    <bcrypt.version>0.10.2</bcrypt.version>
+    <!-- The version that bcrypt needs. -->
+    <bcrypt.bytes.version>1.5.0</bcrypt.bytes.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <!-- The official OTLP messages, for a test. Newer ones need a newer protobuf. -->
     <opentelemetry.proto.version>1.7.0-alpha</opentelemetry.proto.version>

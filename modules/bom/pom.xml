@@ -120,6 +120,11 @@
       <!-- Third-party libraries, repackaged with a module descriptor -->
       <dependency>
         <groupId>dev.concord</groupId>
+        <artifactId>thirdparty-bcrypt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
         <artifactId>thirdparty-grpc-api</artifactId>
         <version>${project.version}</version>
       </dependency>

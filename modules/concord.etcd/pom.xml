@@ -32,6 +32,10 @@
       <artifactId>concord-web</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>thirdparty-bcrypt</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -29,6 +29,9 @@ module concord.core {
             concord.audit,
             concord.raft,
             org.apache.ratis;
+    exports concord.core.offline to
+            concord.cli,
+            concord.etcd;
     exports concord.core.recipe;
     exports concord.core.request to
             concord.client,
@@ -47,7 +50,10 @@ module concord.core {
     uses concord.core.spi.EndpointProvider;
     uses concord.core.spi.ObserverProvider;
 
-    // Internal: keeps Settings independent of the three services above.
+    // Internal: etcd's snapshots are read by the module that knows etcd's messages.
+    uses concord.core.offline.EtcdReader;
+
+    // Internal: keeps Settings independent of the three public services.
     uses concord.core.member.SettingsSource;
 
     provides concord.core.member.SettingsSource with

@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /// @provides concord.core.spi.EndpointProvider the server
 @NullMarked
 module concord.etcd {
+    requires at.favre.lib.bcrypt; // the passwords in etcd's snapshots
     requires com.fasterxml.jackson.databind; // the JSON gateway
     requires com.google.protobuf; // the messages
     requires concord.core; // the store that is served
@@ -20,6 +21,8 @@ module concord.etcd {
     opens concord.etcd.pb to
             com.google.protobuf; // field access by descriptor
 
+    provides concord.core.offline.EtcdReader with
+            concord.etcd.SnapshotReader;
     provides concord.core.spi.EndpointProvider with
             concord.etcd.EtcdEndpointProvider;
 }

@@ -11,6 +11,7 @@ import concord.cli.completion.CompletionCommand;
 import concord.cli.config.SettingOptions;
 import concord.cli.doctor.DoctorCommand;
 import concord.cli.etcd.EtcdCommand;
+import concord.cli.etcd.SnapshotCommands;
 import concord.cli.keys.IndexCommands;
 import concord.cli.keys.LeaseCommands;
 import concord.cli.log.Log;
@@ -119,6 +120,13 @@ public final class Main {
         add(
                 group(spec, "backup", "Creates, verifies and restores backups.", "backup list"),
                 BackupCommands.all(shell));
+        add(
+                group(
+                        spec,
+                        "snapshot",
+                        "Checks and restores snapshots without a server.",
+                        "snapshot status FILE"),
+                SnapshotCommands.all(shell));
         add(
                 group(spec, "audit", "Reads the audit trail of a member.", "audit verify"),
                 AuditCommands.all(terminal, environment, directory));

@@ -122,6 +122,8 @@ class CommandsTest {
                 backup restore
                 backup continue-above
                 backup cleanup
+                snapshot status
+                snapshot restore
                 audit query
                 audit verify
                 audit export

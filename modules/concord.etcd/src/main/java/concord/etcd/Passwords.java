@@ -1,5 +1,8 @@
 package concord.etcd;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.IllegalBCryptFormatException;
+import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import com.google.protobuf.ByteString;
 import concord.core.value.Sha256;
 import concord.etcd.pb.StoredPassword;
@@ -7,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -35,6 +39,23 @@ final class Passwords {
                 .build();
     }
 
+    /// Converts etcd's hash of a password; empty if it is malformed. The hash is not stored, since
+    /// the key follows from it.
+    static Optional<StoredPassword> fromBcrypt(byte[] text) {
+        try {
+            return Optional.of(BCrypt.Version.VERSION_2A.parser.parse(text))
+                    .filter(hash -> hash.cost >= BCrypt.MIN_COST && hash.cost <= BCrypt.MAX_COST)
+                    .map(hash ->
+                            StoredPassword.newBuilder()
+                                    .setSalt(ByteString.copyFrom(hash.rawSalt))
+                                    .setBcryptCost(hash.cost)
+                                    .setVerifier(ByteString.copyFrom(Sha256.of(key(hash))))
+                                    .build());
+        } catch (IllegalBCryptFormatException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
     /// Signs a claim. The proof is valid only if the key is that of the right password.
     static byte[] prove(byte[] key, StoredPassword stored, String claim) {
         return masked(key, stored, claim);
@@ -49,6 +70,15 @@ final class Passwords {
 
     /// Derives the key of a password, which is slow by design.
     static byte[] key(String password, StoredPassword stored) {
+        if (stored.getBcryptCost() > 0) {
+            // As in etcd, only the first 72 bytes count.
+            return key(
+                    BCrypt.with(LongPasswordStrategies.none())
+                            .hashRaw(
+                                    stored.getBcryptCost(),
+                                    stored.getSalt().toByteArray(),
+                                    password.getBytes(StandardCharsets.UTF_8)));
+        }
         var spec =
                 new PBEKeySpec(
                         password.toCharArray(),
@@ -62,6 +92,10 @@ final class Passwords {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static byte[] key(BCrypt.HashData hash) {
+        return Sha256.of(hash.rawHash);
     }
 
     /// Turns a key into a proof, and a proof back into the key.

@@ -7,6 +7,7 @@ import concord.core.Settings;
 import concord.core.spi.Engine;
 import concord.core.spi.EngineProvider;
 import concord.core.spi.EngineProvider.Recovered;
+import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
@@ -14,7 +15,9 @@ import concord.raft.config.NetworkSettings;
 import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
+import concord.raft.disk.RestoredDirectory;
 import concord.raft.form.Capabilities;
+import concord.raft.peer.MemberList;
 import concord.raft.recovery.ClusterRecovery;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,6 +87,12 @@ public final class RaftEngineProvider implements EngineProvider {
             directory.close();
             throw openFailed("the data in " + directory.root() + " cannot be opened", e);
         }
+    }
+
+    @Override
+    public void create(Settings settings, Image state) throws IOException {
+        RestoredDirectory.create(
+                settings, MemberList.parse(settings.get(ClusterSettings.MEMBERS)), state);
     }
 
     /// Returns the actionable failure among the causes, or else wraps them.

@@ -2,6 +2,7 @@ package concord.cli.data;
 
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.command.Input;
 import concord.cli.shell.CountedInput;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Progress;
@@ -14,6 +15,7 @@ import concord.core.Put;
 import concord.core.Result;
 import concord.core.Store;
 import concord.core.Written;
+import concord.core.offline.SnapshotFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,13 +134,23 @@ public final class ImportCommand {
                 throw new UsageException(option + " needs " + EtcdImport.FROM);
             }
         }
-        var _ = call.store(); // before standard input is awaited
+        if (call.parameter(FILE).equals(Input.STANDARD)) {
+            var _ = call.store(); // before standard input is awaited
+        }
         try (ImportFile file = ImportFile.of(call.shell(), call.parameter(FILE))) {
             return run(call, file);
         }
     }
 
     private static int run(Call call, ImportFile file) throws IOException {
+        try (InputStream in = file.opener().open()) {
+            if (SnapshotFile.isStartOf(in)) {
+                throw new IOException(
+                        file.name()
+                                + " is a snapshot or a backup, not an export\nnothing was imported;"
+                                + " make a data directory of it with 'concord snapshot restore'");
+            }
+        }
         var options =
                 new ImportedLine.Options(call.option(PREFIX), call.flag(OBJECT), call.flag(RAW));
         ImportCommand check = new ImportCommand(call, file, options, false);

@@ -65,7 +65,7 @@ final class Refusals {
                     "data-dir",
                     directory
                             + " holds etcd's files, which Concord cannot read; choose another"
-                            + " directory, and copy the keys from the running etcd with"
+                            + " directory, and fill it with 'concord snapshot restore' or"
                             + " 'concord import --from-etcd URL'");
         }
         String flag = "initial-cluster-state";

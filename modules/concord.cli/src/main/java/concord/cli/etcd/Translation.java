@@ -74,14 +74,14 @@ final class Translation {
     }
 
     /// A token is any text, so one that is not a valid name is hashed.
-    private static String clusterName(String token) {
+    static String clusterName(String token) {
         return token.matches("[A-Za-z0-9][\\w.-]{0,62}")
                 ? token
                 : UUID.nameUUIDFromBytes(token.getBytes(UTF_8)).toString();
     }
 
     /// Returns the first URL of each member.
-    private static Map<String, String> members(String text) {
+    static Map<String, String> members(String text) {
         Map<String, String> members = new LinkedHashMap<>();
         for (String member : text.split(",", -1)) {
             String[] parts = member.strip().split("=", 2);

@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.value.Sha256;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -37,6 +38,9 @@ public final class BackupFormat {
     /// The format that is written, and the only one that is read.
     public static final int VERSION = 1;
 
+    /// The number of bytes before the metadata. They suffice to recognise a file.
+    public static final int HEAD_BYTES = 21;
+
     /// The number of bytes after the image.
     private static final int TRAILER_BYTES = 64;
 
@@ -45,6 +49,16 @@ public final class BackupFormat {
     private static final int ABOUT_MAX_BYTES = 1 << 16;
 
     private BackupFormat() {}
+
+    /// Whether a file that starts with these bytes is a backup.
+    public static boolean isBackup(byte[] head) {
+        return Arrays.equals(Arrays.copyOf(head, MAGIC.length), MAGIC);
+    }
+
+    /// Whether it is a database of etcd instead, which has a magic number after a page header.
+    public static boolean isEtcdSnapshot(byte[] head) {
+        return head.length == HEAD_BYTES && ByteBuffer.wrap(head).getInt(16) == 0xEDDA0CED;
+    }
 
     /// The metadata in the file header.
     ///
@@ -143,11 +157,17 @@ public final class BackupFormat {
     ///
     /// @throws ConcordException.Damaged if it is malformed or of an unknown version
     public static About readAbout(InputStream source) throws IOException {
-        if (!Arrays.equals(source.readNBytes(MAGIC.length), MAGIC)) {
-            throw new ConcordException.Damaged("it is not a Concord backup");
+        byte[] head = source.readNBytes(HEAD_BYTES);
+        if (!isBackup(head)) {
+            throw new ConcordException.Damaged(
+                    isEtcdSnapshot(head)
+                            ? "it is an etcd snapshot. Check it with 'concord snapshot status', or"
+                                    + " make a data directory of it with 'concord snapshot restore'"
+                            : "it is not a Concord backup");
         }
-        DataInputStream in = new DataInputStream(source);
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(head));
         try {
+            in.skipNBytes(MAGIC.length);
             int version = in.readUnsignedShort();
             if (version != VERSION) {
                 throw new ConcordException.Damaged(
@@ -161,7 +181,7 @@ public final class BackupFormat {
             if (length < 0 || length > ABOUT_MAX_BYTES) {
                 throw new ConcordException.Damaged("its metadata has an invalid length");
             }
-            return about(exactly(in, length));
+            return about(exactly(source, length));
         } catch (EOFException e) {
             throw new ConcordException.Damaged("it is cut short");
         }

@@ -6,6 +6,7 @@ import concord.core.query.Work;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.spi.Machine;
+import concord.core.spi.Position;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -43,6 +44,24 @@ final class State {
     /// Whether the bounds of command format 6 apply. Earlier entries are applied as they were.
     boolean isBounded() {
         return format >= Codec.BOUNDED_FORMAT;
+    }
+
+    /// Moves to the next log entry. The first one after a [FirstState] completes the restore with
+    /// the leader's clock: TTLs continue with the time they had left, and a [NewHistory] begins.
+    void enter(Position at, int entryFormat) {
+        boolean completesRestore = isFirstState();
+        long before = progress.time();
+        format = Math.max(format, entryFormat);
+        progress.enter(at);
+        if (completesRestore) {
+            prolong(progress.time() - before);
+            beginHistory(progress.revision(), progress.time());
+        }
+    }
+
+    /// Any other state gets its format from an entry.
+    private boolean isFirstState() {
+        return progress.position().index() == Position.START.index() && isBounded();
     }
 
     /// The limit of a read; on any thread.
@@ -94,6 +113,7 @@ final class State {
         if (fresh.history.floor() != fresh.progress.revision() || !fresh.staging.isEmpty()) {
             throw new ConcordException.Damaged("the backup image contains history");
         }
+        fresh.derive();
         fresh.prolong(Math.subtractExact(progress.time(), fresh.progress.time()));
         long known = fresh.progress.revision();
         // In older formats, a restore takes the next revision.
@@ -107,7 +127,6 @@ final class State {
         fresh.answers.merge(answers, progress.time());
         fresh.sessions = sessions;
         fresh.attributes.keepLogin(attributes.table());
-        fresh.derive();
         return fresh;
     }
 
@@ -135,6 +154,7 @@ final class State {
             Version head = chain.head();
             if (head.expiresAt() != Version.NEVER) {
                 entries.replace(chain, head.until(Math.addExact(head.expiresAt(), millis)));
+                deadlines.add(chain, chain.head().expiresAt());
             }
         }
     }
@@ -151,7 +171,7 @@ final class State {
 
     /// The log time at which something is due, or [Version#NEVER].
     long nextDeadline() {
-        return indexes.isBuilding()
+        return indexes.isBuilding() || isFirstState()
                 ? progress.time()
                 : Math.min(
                         Math.min(access.earliest(), staging.deadline()),

@@ -329,8 +329,7 @@ public final class StoreMachine implements Machine {
                             + ": run a version that knows it");
         }
         State state = published.state;
-        state.format = Math.max(state.format, format);
-        state.progress.enter(at);
+        state.enter(at, format);
         state.expiry.expire();
         return state;
     }
@@ -371,7 +370,10 @@ public final class StoreMachine implements Machine {
 
     @Override
     public Image capture() {
-        State now = published.state;
+        return capture(published.state);
+    }
+
+    static Image capture(State now) {
         int format = now.format;
         Position position = now.progress.position();
         List<SnapshotFormat.Piece> pieces =

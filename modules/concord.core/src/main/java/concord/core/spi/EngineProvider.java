@@ -1,7 +1,9 @@
 package concord.core.spi;
 
+import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +36,17 @@ public interface EngineProvider {
     /// @param surroundings the clocks and the network
     /// @throws concord.core.ConcordException.OpenFailed if the engine cannot be opened
     Engine open(Settings settings, Machine machine, Observer observer, Surroundings surroundings);
+
+    /// Writes the data directory of one member of a new cluster, and does not start it. Members
+    /// that are created with the same state, `cluster.members` and `cluster.name` form one cluster.
+    ///
+    /// @param settings those two, `node.id`, and a `data.dir` that is missing or empty
+    /// @param state the state before the first log entry
+    /// @throws concord.core.ConcordException if it is refused; nothing was changed
+    default void create(Settings settings, Image state) throws IOException {
+        throw new ConcordException.OpenFailed(
+                "this engine cannot restore into a directory; restore into a running member");
+    }
 
     /// A cluster recovered from one member's data.
     ///

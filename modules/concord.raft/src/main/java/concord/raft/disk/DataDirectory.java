@@ -62,8 +62,9 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         try {
             makeDirectory(root);
             lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
-            new FormatFile(root).require(FORMAT, node, cluster);
             DataDirectory directory = new DataDirectory(root, lock);
+            RestoredDirectory.adopt(directory, node, cluster);
+            new FormatFile(root).require(FORMAT, node, cluster);
             new GroupReplacement(directory).settle();
             return directory;
         } catch (IOException e) {

@@ -95,7 +95,7 @@ public final class GroupReplacement {
         Sync.force(directory.root());
     }
 
-    private static void forceTree(Path root) throws IOException {
+    static void forceTree(Path root) throws IOException {
         for (Path path : DataDirectory.tree(root)) {
             Sync.force(path);
         }

@@ -67,6 +67,15 @@ public final class StoredMembership {
         Files.deleteIfExists(group.resolve(LOCK));
     }
 
+    /// Durably replaces the membership of a group that has no log.
+    static void replace(Path group, Collection<Peer> members, TermIndex at) throws IOException {
+        try (RaftStorageImpl storage = storage(group, RaftStorage.StartupOption.RECOVER)) {
+            write(storage, members, at);
+        }
+        Files.deleteIfExists(group.resolve(LOCK));
+        GroupReplacement.forceTree(group.resolve(CURRENT));
+    }
+
     /// Deletes the stored membership, as if the group had not received anything yet.
     static void forget(Path group) throws IOException {
         Path current = group.resolve(CURRENT);

@@ -1,0 +1,121 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.file.Sync;
+import concord.core.spi.Image;
+import concord.raft.form.ClusterId;
+import concord.raft.peer.MemberList;
+import concord.raft.peer.Peer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.MD5FileUtil;
+
+/// Writes the data directory of a member of a new cluster that starts with a given state.
+public final class RestoredDirectory {
+
+    private static final TermIndex START = TermIndex.valueOf(1, 1);
+
+    /// The key in the [FormatFile] that is set from the restore until the first start.
+    private static final String STAGE = "restore";
+
+    private static final String UNFINISHED = "unfinished";
+    private static final String UNUSED = "unused";
+
+    private RestoredDirectory() {}
+
+    /// Writes the directory durably, or leaves it empty.
+    ///
+    /// @throws ConcordException.OpenFailed if the directory is not empty
+    public static void create(Settings settings, MemberList members, Image image)
+            throws IOException {
+        Peer self = members.self(settings.get(Settings.NODE_ID));
+        String name = settings.get(Settings.CLUSTER_NAME);
+        Path root = settings.get(Settings.DATA_DIR).toAbsolutePath().normalize();
+        List<Peer> peers = members.peers().stream().sorted(Comparator.comparing(Peer::id)).toList();
+        ClusterId id = peers.size() == 1 ? ClusterId.random() : commonId(name + peers, image);
+        if (!content(root).isEmpty()) {
+            throw new ConcordException.OpenFailed(
+                    root
+                            + " is not empty. Nothing was changed; move it away, or choose another directory");
+        }
+        DataDirectory directory = DataDirectory.open(root, self.id(), name);
+        try (directory) {
+            FormatFile format = new FormatFile(root);
+            format.put(STAGE, UNFINISHED);
+            SingleMemberGroup.write(directory.group(id), self, START, image);
+            StoredMembership.replace(directory.group(id), peers, START);
+            GroupReplacement.forceTree(directory.raft());
+            directory.join(id);
+            directory.noteGroup(id);
+            format.put(STAGE, UNUSED);
+            Sync.force(root.resolveSibling("."));
+        } catch (IOException | RuntimeException e) {
+            for (Path written : content(root)) {
+                for (Path path : DataDirectory.tree(written).reversed()) {
+                    Files.delete(path);
+                }
+            }
+            throw e;
+        }
+    }
+
+    /// Members that were restored from different files, or with different members, get different
+    /// ids and so never take their states for the same.
+    private static ClusterId commonId(String cluster, Image image) throws IOException {
+        MessageDigest digest = MD5FileUtil.newMD5();
+        image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return new ClusterId(
+                UUID.nameUUIDFromBytes(digest.digest(cluster.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /// An empty volume has `lost+found`.
+    private static List<Path> content(Path root) throws IOException {
+        if (!Files.isDirectory(root)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(root)) {
+            return files.filter(file -> !file.endsWith("lost+found")).toList();
+        }
+    }
+
+    /// Gives a restored directory the cluster name of its first start, and a sole member its own
+    /// name too. etcd's guides restore with other names than they start with.
+    ///
+    /// @throws ConcordException.OpenFailed if the restore was interrupted
+    static void adopt(DataDirectory directory, String node, String cluster) throws IOException {
+        Path root = directory.root();
+        FormatFile format = new FormatFile(root);
+        String stage = DataDirectory.isUsed(root) ? format.get(STAGE).orElse("") : "";
+        if (stage.equals(UNFINISHED)) {
+            throw new ConcordException.OpenFailed(
+                    "the restore into " + root + " was interrupted: empty it, and restore again");
+        }
+        if (stage.equals(UNUSED)) {
+            Path group = directory.group(directory.cluster().orElseThrow());
+            List<Peer> peers =
+                    StoredMembership.members(group).stream()
+                            .flatMap(it -> it.getAllPeers().stream())
+                            .flatMap(it -> Peer.of(it).stream())
+                            .toList();
+            if (peers.size() == 1) {
+                StoredMembership.replace(
+                        group, List.of(new Peer(node, peers.getFirst().address())), START);
+                format.put(Settings.NODE_ID.name(), node);
+            }
+            format.put(Settings.CLUSTER_NAME.name(), cluster);
+            format.require(DataDirectory.FORMAT, node, cluster);
+            format.put(STAGE, "");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package concord.raft.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.spi.Image;
+import concord.core.spi.Position;
+import concord.raft.peer.MemberList;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoredDirectoryTest {
+
+    @TempDir Path root;
+
+    /// @param dies whether the write ends like a killed process, which cleans nothing up
+    private record Unwritable(boolean dies, Position position) implements Image {
+        @Override
+        public void writeTo(OutputStream target) throws IOException {
+            if (dies) {
+                throw new InternalError();
+            }
+            throw new IOException("No space left on device");
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private Settings settings() {
+        return Settings.parse(Map.of("data.dir", root.toString(), "node.id", "a"));
+    }
+
+    private void restore(boolean dies) throws IOException {
+        RestoredDirectory.create(
+                settings(),
+                MemberList.parse("a@127.0.0.1:1"),
+                new Unwritable(dies, Position.START));
+    }
+
+    @Test
+    void aFailedRestoreLeavesTheDirectoryEmpty() throws IOException {
+        assertThrows(IOException.class, () -> restore(false));
+        assertEquals(List.of(root), DataDirectory.tree(root));
+    }
+
+    @Test
+    void anInterruptedRestoreDoesNotStartAsAnEmptyStore() {
+        assertThrows(InternalError.class, () -> restore(true));
+        var refusal =
+                assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(settings()));
+        assertTrue(refusal.toString().contains("was interrupted"), refusal::toString);
+    }
+}
