@@ -257,8 +257,13 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
     private static List<Index> indexes(Remote remote) {
         var request = ListIndexesRequest.newBuilder().setConsistency(remote.consistency()).build();
         return remote.read(IndexGrpc.getListMethod(), request).getIndexesList().stream()
-                .map(it -> new Index(it.getName(), it.getPointer(), it.getUnique()))
+                .map(RemoteHandler::index)
                 .toList();
+    }
+
+    private static Index index(IndexDefinition listed) {
+        Index index = new Index(listed.getName(), listed.getPointer(), listed.getUnique());
+        return listed.getIncludeRaw() ? index.includingRaw() : index;
     }
 
     private static String json(Value value) {

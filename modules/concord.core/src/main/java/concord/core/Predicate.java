@@ -7,7 +7,7 @@ import java.util.List;
 /// A test on a JSON document, whose fields are addressed by JSON Pointer (RFC 6901).
 ///
 /// A missing field matches only through [#not]. A field of a different type than the operand
-/// matches only `!=` or through [#not]. Raw values never match.
+/// matches only `!=` or through [#not]. Raw values match only through [#includingRaw].
 ///
 /// Numbers are compared by exact value (`1` equals `1.0`) and strings by code point; `false` is
 /// less than `true`. Objects and arrays support equality but are unordered.
@@ -58,8 +58,8 @@ public sealed interface Predicate {
     }
 
     /// Parses a predicate from JSON: `{"field":"/age","op":">=","value":30}`, `{"and":[…]}`,
-    /// `{"or":[…]}` or `{"not":…}`. The operators are `=` `!=` `<` `<=` `>` `>=` `in` `exists`
-    /// `starts-with` `contains`.
+    /// `{"or":[…]}`, `{"not":…}` or `{"include_raw":…}`. The operators are `=` `!=` `<` `<=` `>`
+    /// `>=` `in` `exists` `starts-with` `contains`.
     ///
     /// @throws ConcordException.InvalidRequest if it is not a valid predicate
     static Predicate parse(String json) {
@@ -84,6 +84,17 @@ public sealed interface Predicate {
     /// Returns the negation of this predicate.
     default Predicate not() {
         return new Not(this);
+    }
+
+    /// Returns a predicate that also tests raw values that are JSON, such as etcd's clients write.
+    /// Other raw values never match. Call it last: the result cannot be part of another predicate.
+    default Predicate includingRaw() {
+        return includesRaw() ? this : new IncludingRaw(this);
+    }
+
+    /// Returns whether raw values that are JSON are tested.
+    default boolean includesRaw() {
+        return this instanceof IncludingRaw;
     }
 
     /// Returns the nesting depth, which is 1 for a test of a single field.
@@ -193,7 +204,7 @@ public sealed interface Predicate {
         /// Checks the depth and keeps a copy.
         public And {
             all = List.copyOf(all);
-            PredicateJson.checkDepth(all);
+            PredicateJson.checkNesting(all);
         }
 
         @Override
@@ -210,7 +221,7 @@ public sealed interface Predicate {
         /// Checks the depth and keeps a copy.
         public Or {
             any = List.copyOf(any);
-            PredicateJson.checkDepth(any);
+            PredicateJson.checkNesting(any);
         }
 
         @Override
@@ -226,7 +237,23 @@ public sealed interface Predicate {
 
         /// Checks the depth.
         public Not {
-            PredicateJson.checkDepth(List.of(predicate));
+            PredicateJson.checkNesting(List.of(predicate));
+        }
+
+        @Override
+        public int depth() {
+            return 1 + predicate.depth();
+        }
+    }
+
+    /// Applies a predicate to JSON values and to raw values that are JSON.
+    ///
+    /// @param predicate the whole test
+    record IncludingRaw(Predicate predicate) implements Predicate {
+
+        /// Checks the depth.
+        public IncludingRaw {
+            PredicateJson.checkNesting(List.of(predicate));
         }
 
         @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.value.Json;
 import concord.core.value.StoredValue;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /// An immutable stored value: any JSON value, including `null`, or raw bytes.
 ///
@@ -69,6 +70,10 @@ public sealed interface Value permits StoredValue {
 
     /// Returns a read-only view of the bytes.
     ByteBuffer buffer();
+
+    /// Returns a raw value as text, if it is UTF-8 with no control characters but tabs and line
+    /// ends. Empty for other bytes and for a JSON value.
+    Optional<String> rawText();
 
     /// Returns the JSON as a tree.
     ///

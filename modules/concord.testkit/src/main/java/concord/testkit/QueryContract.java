@@ -17,6 +17,7 @@ import concord.core.Put;
 import concord.core.Query;
 import concord.core.Txn;
 import concord.core.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,6 +39,23 @@ public abstract class QueryContract extends StoreContract {
         store().put("user/cid", Value.json("{\"age\":18.0,\"mail\":\"c@x\"}"));
         store().put("user/raw", Value.raw(new byte[] {1}));
         store().put("other", Value.json("{\"age\":99}"));
+    }
+
+    @Test
+    void rawJsonIsReadOnlyOnRequest() {
+        people();
+        Value raw = Value.raw("{ \"age\": 40 }\n".getBytes(StandardCharsets.UTF_8));
+        store().put("user/dan", raw);
+        Index index = Index.of("age", "/age").includingRaw().asUnique();
+        store().indexes().create(index);
+        assertEquals(List.of(index), store().indexes().list());
+        assertEquals(raw, store().indexes().lookup("age", Value.of(40)).getFirst().value());
+        assertThrows(ConcordException.ConditionFailed.class, () -> store().put("user/eve", raw));
+
+        Query adults = Query.withPrefix("user/").where(ADULTS.includingRaw());
+        assertEquals(List.of("user/ann", "user/cid", "user/dan"), keys(store().query(adults)));
+        assertEquals(2, store().deleteWhere(adults.where(ADULTS)));
+        assertEquals(1, store().deleteWhere(adults));
     }
 
     @Test

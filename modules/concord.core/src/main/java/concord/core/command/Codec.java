@@ -21,7 +21,7 @@ import java.util.function.Function;
 /// | 3 | tokens and roles |
 /// | 4 | the restore of a backup |
 /// | 5 | range deletes and compares, nested transactions, amends, chosen lease ids, attributes |
-/// | 6 | writes that name the rights they rest on, new histories, bounds on the work of a command |
+/// | 6 | permits, new histories, bounds on work, predicates and indexes that include raw values |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.

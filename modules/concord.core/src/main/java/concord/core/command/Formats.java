@@ -8,6 +8,7 @@ import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Lifetime;
 import concord.core.Operation;
+import concord.core.Predicate;
 import concord.core.Put;
 import concord.core.Range;
 import concord.core.Touch;
@@ -22,10 +23,10 @@ final class Formats {
     static int of(Command command) {
         return switch (command) {
             case Command.Write(var mutation) -> of(mutation);
-            case Command.Transact(Txn txn) -> ofOutermost(txn);
+            case Command.Transact(Txn txn) -> ofParts(txn);
             case Command.Tick tick -> 2;
-            case Command.DeleteWhere deleteWhere -> 2;
-            case Command.CreateIndex createIndex -> 2;
+            case Command.DeleteWhere(var query) -> query.where().map(Formats::of).orElse(2);
+            case Command.CreateIndex(var index) -> index.includesRaw() ? 6 : 2;
             case Command.DropIndex dropIndex -> 2;
             case Command.Grant grant -> 2;
             case Command.KeepAlive keepAlive -> 2;
@@ -40,7 +41,7 @@ final class Formats {
         };
     }
 
-    private static int ofOutermost(Txn txn) {
+    private static int ofParts(Txn txn) {
         int format = Math.max(of(txn.success()), of(txn.failure()));
         for (Txn.Compare compare : txn.compares()) {
             format = Math.max(format, of(compare.condition()));
@@ -60,7 +61,7 @@ final class Formats {
         return switch (operation) {
             case Put put ->
                     put.lifetime() instanceof Lifetime.Leased(long id) && id < 0
-                            ? 5
+                            ? Math.max(5, of(put.condition()))
                             : of(put.condition());
             case Delete delete -> of(delete.condition());
             case Touch touch -> 2;
@@ -69,7 +70,7 @@ final class Formats {
             case Amend amend -> 5;
             case CountedRange countedRange -> 5;
             case DeleteRange deleteRange -> 5;
-            case Txn txn -> 5;
+            case Txn txn -> Math.max(5, ofParts(txn));
         };
     }
 
@@ -79,9 +80,13 @@ final class Formats {
             case Condition.Exists exists -> 2;
             case Condition.Numbered numbered -> 2;
             case Condition.Valued valued -> 2;
-            case Condition.Where where -> 2;
+            case Condition.Where(var predicate) -> of(predicate);
             case Condition.Bytewise bytewise -> 5;
-            case Condition.UpTo upTo -> 5;
+            case Condition.UpTo(var end, Condition each) -> Math.max(5, of(each));
         };
+    }
+
+    private static int of(Predicate predicate) {
+        return predicate.includesRaw() ? 6 : 2;
     }
 }

@@ -75,7 +75,7 @@ final class ConditionEvaluator {
             case Condition.Where(Predicate predicate) ->
                     alive != null
                             && alive.value != null
-                            && Matcher.of(predicate).matches(alive.value);
+                            && Matcher.of(predicate).matches(alive.value, predicate.includesRaw());
         };
     }
 

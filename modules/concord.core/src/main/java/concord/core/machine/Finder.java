@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Page;
 import concord.core.Plan;
+import concord.core.Predicate;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Value;
@@ -60,9 +61,12 @@ final class Finder {
 
     private @Nullable Access access(Query query) {
         List<Sargable> parts = query.where().map(Sargable::of).orElse(List.of());
+        boolean needsRaw = query.where().filter(Predicate::includesRaw).isPresent();
         for (Sargable part : parts) {
             for (SecondaryIndex index : state.indexes.all()) {
-                if (index.isComplete() && index.definition.pointer().equals(part.pointer())) {
+                if (index.isComplete()
+                        && index.definition.field().equals(part.pointer())
+                        && (!needsRaw || index.definition.includesRaw())) {
                     return new Access(index, part);
                 }
             }
@@ -159,7 +163,7 @@ final class Finder {
         Search(Query query, KeyFilter keys) {
             this.keys = keys;
             this.values = query.where().map(Matcher::of).orElse(null);
-            this.size = query.where().map(PredicateSize::of).orElse(new PredicateSize(0, 0));
+            this.size = query.where().map(PredicateSize::of).orElse(new PredicateSize(0, 0, false));
             this.access = access(query);
         }
 
@@ -186,7 +190,7 @@ final class Finder {
 
         boolean matches(Chain candidate) {
             return keys.matches(candidate.key())
-                    && (values == null || values.matches(value(candidate)));
+                    && (values == null || values.matches(value(candidate), size.includesRaw()));
         }
 
         private StoredValue value(Chain alive) {

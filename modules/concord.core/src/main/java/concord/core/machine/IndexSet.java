@@ -5,6 +5,8 @@ import concord.core.Index;
 import concord.core.Key;
 import concord.core.query.IndexedFields;
 import concord.core.query.IndexedValues;
+import concord.core.query.Pointer;
+import concord.core.query.Work;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.value.StoredKey;
@@ -42,11 +44,15 @@ final class IndexSet implements SnapshotSection {
     /// Extracts the fields of all indexes, in the order of `all`.
     private IndexedFields fields = new IndexedFields(List.of());
 
+    /// Does the same for the indexes that include raw values.
+    private IndexedFields rawFields = fields;
+
     private int passes;
 
     /// The estimate for all indexes, for other threads; null until an index exists.
     private volatile @Nullable PostingsEstimate estimate;
 
+    private boolean anyRaw;
     private boolean anyUnique;
     private boolean building;
 
@@ -75,7 +81,14 @@ final class IndexSet implements SnapshotSection {
     private void note() {
         all = indexes.values().toArray(SecondaryIndex[]::new);
         fields = new IndexedFields(Arrays.stream(all).map(it -> it.pointer).toList());
-        passes = fields.passes();
+        List<Pointer> raw =
+                Arrays.stream(all)
+                        .filter(it -> it.definition.includesRaw())
+                        .map(it -> it.pointer)
+                        .toList();
+        rawFields = new IndexedFields(raw);
+        anyRaw = !raw.isEmpty();
+        passes = fields.passes() + (anyRaw ? Work.RAW_PASSES : 0);
         estimate =
                 all.length == 0
                         ? null
@@ -176,9 +189,20 @@ final class IndexSet implements SnapshotSection {
 
     /// The values that a version has in each index.
     private List<List<byte[]>> values(Chain chain, Version version) {
-        return version.value == null || !version.value.isJson()
-                ? fields.none()
-                : fields.of(version.value.array(), chain.order().length);
+        if (version.value != null && version.value.isJson()) {
+            return fields.of(version.value.array(), chain.order().length);
+        }
+        List<List<byte[]>> values = fields.none();
+        byte[] json = version.value == null ? null : version.value.document(anyRaw);
+        if (json != null) {
+            Iterator<List<byte[]>> found = rawFields.of(json, chain.order().length).iterator();
+            for (int i = 0; i < all.length; i++) {
+                if (all[i].definition.includesRaw()) {
+                    values.set(i, found.next());
+                }
+            }
+        }
+        return values;
     }
 
     /// Indexes a key's new version.
@@ -255,7 +279,7 @@ final class IndexSet implements SnapshotSection {
                 + "' and '"
                 + other.key()
                 + "' would have the same value at "
-                + index.definition.pointer();
+                + index.definition.field();
     }
 
     /// The refusal of a document that a unique index cannot hold.
@@ -265,7 +289,7 @@ final class IndexSet implements SnapshotSection {
                 + "' is unique, and the values of key '"
                 + key
                 + "' at "
-                + index.pointer()
+                + index.field()
                 + " would take more than "
                 + (IndexedValues.MAX_BYTES >> 20)
                 + " MiB in it: spread them over several keys";

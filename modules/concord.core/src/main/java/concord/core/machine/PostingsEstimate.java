@@ -21,11 +21,13 @@ final class PostingsEstimate {
 
     private final List<Index> indexes;
     private final IndexedFields fields;
+    private final boolean anyRaw;
 
     PostingsEstimate(List<Index> indexes) {
         this.indexes = indexes;
+        this.anyRaw = indexes.stream().anyMatch(Index::includesRaw);
         this.fields =
-                new IndexedFields(indexes.stream().map(it -> Pointer.of(it.pointer())).toList());
+                new IndexedFields(indexes.stream().map(it -> Pointer.of(it.field())).toList());
     }
 
     /// The postings of one document.
@@ -41,17 +43,20 @@ final class PostingsEstimate {
     }
 
     private long of(Key key, Value value, boolean isNew) {
-        if (!value.isJson()) {
+        byte[] json = StoredValue.of(value).document(anyRaw);
+        if (json == null) {
             return 0;
         }
         long[] bytes = {0};
-        byte[] json = StoredValue.of(value).array();
         try {
             fields.each(
                     json,
                     key.length(),
                     (values, i) -> {
                         Index index = indexes.get(i);
+                        if (!value.isJson() && !index.includesRaw()) {
+                            return;
+                        }
                         if (!index.unique() || !IndexedValues.areTooMany(values)) {
                             values.forEach(it -> bytes[0] += postingBytes(it, key));
                         } else if (isNew) {
@@ -60,7 +65,7 @@ final class PostingsEstimate {
                         } else {
                             IndexedValues.each(
                                     json,
-                                    Pointer.of(index.pointer()),
+                                    Pointer.of(index.field()),
                                     it -> bytes[0] += postingBytes(it, key));
                         }
                     });

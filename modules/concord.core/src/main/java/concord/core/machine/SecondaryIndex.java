@@ -75,7 +75,7 @@ final class SecondaryIndex {
 
     SecondaryIndex(Index definition) {
         this.definition = definition;
-        this.pointer = Pointer.of(definition.pointer());
+        this.pointer = Pointer.of(definition.field());
     }
 
     /// Estimates the memory used by the postings.
@@ -106,9 +106,16 @@ final class SecondaryIndex {
     }
 
     private List<byte[]> values(Chain chain, Version version, long maxBytes) {
-        return version.value == null || !version.value.isJson()
+        byte[] json = document(version);
+        return json == null
                 ? List.of()
-                : IndexedValues.of(version.value.array(), pointer, chain.order().length, maxBytes);
+                : IndexedValues.of(json, pointer, chain.order().length, maxBytes);
+    }
+
+    private byte @Nullable [] document(@Nullable Version version) {
+        return version == null || version.value == null
+                ? null
+                : version.value.document(definition.includesRaw());
     }
 
     /// The values that get postings. A unique index may hold a document with too many from before
@@ -159,12 +166,13 @@ final class SecondaryIndex {
     /// Returns the posting that places a version in the results of a span: that of its lowest value
     /// in the span, or null if it has none.
     private byte @Nullable [] place(Chain chain, @Nullable Version version, Span span) {
-        if (version == null || version.value == null || !version.value.isJson()) {
+        byte[] json = document(version);
+        if (json == null) {
             return null;
         }
         List<byte[]> lowest = new ArrayList<>(1);
         IndexedValues.each(
-                version.value.array(),
+                json,
                 pointer,
                 value -> {
                     if (span.contains(value)

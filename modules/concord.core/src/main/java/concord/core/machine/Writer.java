@@ -106,7 +106,8 @@ final class Writer {
     }
 
     /// The work to index the pending writes: a pass over each value for each indexed field that
-    /// lies within another. The first pass is bounded by the size of the request or of the store.
+    /// lies within another, and those for raw values. The first pass is bounded by the size of the
+    /// request or of the store.
     long indexingCost() {
         long bytes = 0;
         for (int i = 0; indexes.passes() > 1 && i < count; i++) {

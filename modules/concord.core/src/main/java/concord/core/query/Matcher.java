@@ -20,9 +20,10 @@ public interface Matcher {
     /// Tests a JSON document.
     boolean matches(byte[] json);
 
-    /// Tests a value. Raw values never match.
-    default boolean matches(StoredValue value) {
-        return value.isJson() && matches(value.array());
+    /// Tests a value. One that has no [document][StoredValue#document] never matches.
+    default boolean matches(StoredValue value, boolean includeRaw) {
+        byte[] json = value.document(includeRaw);
+        return json != null && matches(json);
     }
 
     /// Compiles a predicate.
@@ -61,6 +62,7 @@ public interface Matcher {
                 List<Matcher> matchers = any.stream().map(Matcher::of).toList();
                 yield json -> matchers.stream().anyMatch(it -> it.matches(json));
             }
+            case Predicate.IncludingRaw(Predicate whole) -> of(whole);
             case Predicate.Not(Predicate other) -> {
                 Matcher matcher = of(other);
                 yield json -> !matcher.matches(json);

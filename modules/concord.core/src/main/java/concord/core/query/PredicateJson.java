@@ -31,8 +31,13 @@ public final class PredicateJson {
         return Value.json(operand.json());
     }
 
-    /// Rejects excessive nesting.
-    public static void checkDepth(List<Predicate> inner) {
+    /// Rejects excessive nesting, and operands that would disagree on what a document is.
+    public static void checkNesting(List<Predicate> inner) {
+        if (inner.stream().anyMatch(Predicate::includesRaw)) {
+            throw new ConcordException.InvalidRequest(
+                    "where has include_raw inside another predicate; it applies to all tests, so"
+                            + " put it around the whole predicate");
+        }
         if (depthOver(inner) > Predicate.MAX_DEPTH) {
             throw new ConcordException.InvalidRequest(
                     "where is nested deeper than " + Predicate.MAX_DEPTH + " predicates");
@@ -69,6 +74,10 @@ public final class PredicateJson {
         if (tree.has("not")) {
             only(tree, path, Set.of("not"));
             return new Predicate.Not(read(tree.get("not"), path + ".not"));
+        }
+        if (tree.has("include_raw")) {
+            only(tree, path, Set.of("include_raw"));
+            return new Predicate.IncludingRaw(read(tree.get("include_raw"), path + ".include_raw"));
         }
         return readField(tree, path);
     }
@@ -173,6 +182,7 @@ public final class PredicateJson {
                 any.forEach(it -> array.add(tree(it)));
             }
             case Predicate.Not(var other) -> tree.set("not", tree(other));
+            case Predicate.IncludingRaw(var whole) -> tree.set("include_raw", tree(whole));
         }
         return tree;
     }

@@ -9,7 +9,8 @@ import java.util.List;
 ///
 /// @param tests how many fields it tests; each test reads the document once
 /// @param bytes about the length of its JSON
-public record PredicateSize(long tests, long bytes) {
+/// @param includesRaw whether a document may have to be validated first
+public record PredicateSize(long tests, long bytes, boolean includesRaw) {
 
     /// The most bytes of predicates and search strings in one request. Each member that decodes
     /// them builds trees of up to a hundred times the size.
@@ -20,6 +21,9 @@ public record PredicateSize(long tests, long bytes) {
 
     /// The [Work] of a test in addition to reading the document.
     private static final int TEST_UNITS = 64;
+
+    /// The [Work] of finding that a raw value is not JSON, in addition to reading it.
+    private static final int RAW_UNITS = 512;
 
     /// Refuses a request whose predicates and search strings have too many bytes.
     public static void require(long bytes) {
@@ -45,11 +49,15 @@ public record PredicateSize(long tests, long bytes) {
             case Predicate.And(var all) -> of(all);
             case Predicate.Or(var any) -> of(any);
             case Predicate.Not(var other) -> of(List.of(other));
+            case Predicate.IncludingRaw(var whole) -> {
+                PredicateSize size = of(List.of(whole));
+                yield new PredicateSize(size.tests, size.bytes, true);
+            }
         };
     }
 
     private static PredicateSize test(String pointer, long operandBytes) {
-        return new PredicateSize(1, OWN_BYTES + pointer.length() + operandBytes);
+        return new PredicateSize(1, OWN_BYTES + pointer.length() + operandBytes, false);
     }
 
     private static PredicateSize of(List<Predicate> predicates) {
@@ -60,11 +68,12 @@ public record PredicateSize(long tests, long bytes) {
             tests += size.tests;
             bytes += size.bytes;
         }
-        return new PredicateSize(tests, bytes);
+        return new PredicateSize(tests, bytes, false);
     }
 
     /// The most [Work] that it takes for one document, once it is compiled.
     public long cost(int documentBytes) {
-        return tests * (TEST_UNITS + documentBytes);
+        long validation = includesRaw ? RAW_UNITS + (long) Work.RAW_PASSES * documentBytes : 0;
+        return validation + tests * (TEST_UNITS + documentBytes);
     }
 }

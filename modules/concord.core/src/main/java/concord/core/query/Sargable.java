@@ -75,6 +75,7 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
 
     private static void collect(Predicate predicate, List<Sargable> found) {
         switch (predicate) {
+            case Predicate.IncludingRaw(var whole) -> collect(whole, found);
             case Predicate.And(var all) -> all.forEach(it -> collect(it, found));
             case Predicate.Compare(var pointer, var comparison, var operand) ->
                     compare(predicate, pointer, comparison, operand, found);

@@ -14,6 +14,9 @@ public final class Work {
     /// The charge for visiting a key.
     public static final int KEY_UNITS = 16;
 
+    /// The passes that make a document of a raw value: one validates, and one minifies.
+    public static final int RAW_PASSES = 2;
+
     private static final long BASE_UNITS = 128L << 20;
     private static final long UNITS_PER_KEY = 1_024;
     private static final long UNITS_PER_BYTE = 4;

@@ -50,7 +50,7 @@ public final class Election {
 
     /// Returns the identity of the current leader, if any.
     public Optional<String> leader() {
-        return QueueEntry.first(store, prefix).map(said -> said.as(String.class));
+        return QueueEntry.first(store, prefix);
     }
 
     /// A held leadership, which is kept alive until closed.

@@ -49,8 +49,7 @@ public final class Lock implements ReleasedLock {
     /// Returns the identity of the holder, or empty if the lock is free. An anonymous holder is
     /// reported as the empty string.
     public Optional<String> holder() {
-        return QueueEntry.first(store, "locks/" + name + "/")
-                .map(said -> Optional.ofNullable(said.as(String.class)).orElse(""));
+        return QueueEntry.first(store, "locks/" + name + "/");
     }
 
     /// Waits up to the given timeout to acquire the lock.

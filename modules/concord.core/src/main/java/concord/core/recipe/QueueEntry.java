@@ -85,13 +85,18 @@ final class QueueEntry implements AutoCloseable {
         }
     }
 
-    /// Returns the value at the head of a queue, if any.
-    static Optional<Value> first(Store store, String prefix) {
+    /// Returns the identity at the head of a queue, if any; the empty string if it is anonymous.
+    static Optional<String> first(Store store, String prefix) {
         try (Stream<Entry> entries = store.stream(Range.prefix(prefix))) {
             return entries.filter(entry -> belongsTo(prefix, entry))
                     .min(comparingLong(Entry::createRevision))
-                    .map(Entry::value);
+                    .map(entry -> identity(entry.value()));
         }
+    }
+
+    /// An etcd client in the same queue writes a raw value.
+    private static String identity(Value said) {
+        return said.isJson() ? said.json().asText("") : said.rawText().orElse("");
     }
 
     /// Whether an entry under a prefix belongs to that name, and not to a longer one: `orders/1`

@@ -26,7 +26,7 @@ import java.util.List;
 /// | 4 | 0.1.0 | tokens and roles |
 /// | 5 | 0.1.0 | a restore in progress |
 /// | 6 | 0.1.0 | attributes, negative lease ids |
-/// | 7 | 0.2.0 | nothing; it pairs with command format 6 |
+/// | 7 | 0.2.0 | indexes that include raw values |
 ///
 /// Sections that an older format lacks are read as empty.
 ///

@@ -29,6 +29,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /// Parses and serializes JSON values. Numbers keep every digit, and duplicate names are rejected.
 public final class Json {
@@ -85,6 +86,14 @@ public final class Json {
                     .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                     .build();
 
+    /// Validates raw values in the state machine. It omits the two checks that use random hashes,
+    /// because all members must reach the same verdict.
+    private static final JsonFactory RAW =
+            FACTORY.rebuild()
+                    .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+                    .build();
+
     private Json() {}
 
     /// Returns a parser for validated JSON, positioned at the first token.
@@ -131,6 +140,18 @@ public final class Json {
             throw halfPair();
         } catch (IOException e) {
             throw notJson("it is not valid UTF-8");
+        }
+    }
+
+    /// Returns a minified copy of raw bytes, or null unless they are valid as a JSON value. A name
+    /// may occur twice. What this accepts is part of the command format.
+    static byte @Nullable [] ofRaw(byte[] bytes) {
+        try (JsonParser parser = RAW.createParser(bytes)) {
+            requireUtf8(ByteBuffer.wrap(bytes));
+            requireOneValue(parser);
+            return Minified.of(bytes, 0, bytes.length);
+        } catch (IOException | Minified.HalfPairException | ConcordException.InvalidRequest e) {
+            return null;
         }
     }
 

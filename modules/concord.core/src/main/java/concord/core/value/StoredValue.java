@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
 import concord.core.Value;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The only implementation of [Value]: a kind and bytes, as stored in the log and in snapshots.
@@ -103,6 +105,31 @@ public final class StoredValue implements Value {
     /// Returns the uncompressed bytes. They must not be modified.
     public byte[] array() {
         return isDeflated(kind) ? Deflated.inflate(bytes, length) : bytes;
+    }
+
+    /// Returns the minified JSON that predicates and indexes read, or null if there is none.
+    public byte @Nullable [] document(boolean includeRaw) {
+        if (isJson()) {
+            return array();
+        }
+        return includeRaw ? Json.ofRaw(array()) : null;
+    }
+
+    @Override
+    public Optional<String> rawText() {
+        if (isJson()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(buffer()).toString())
+                    .filter(text -> text.chars().allMatch(StoredValue::isText));
+        } catch (CharacterCodingException binary) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isText(int c) {
+        return !Character.isISOControl(c) || c == '\t' || c == '\n' || c == '\r';
     }
 
     @Override

@@ -3,6 +3,7 @@ package concord.core.machine;
 import concord.core.Amend;
 import concord.core.Change;
 import concord.core.Changes;
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.CountedPage;
 import concord.core.CountedRange;
@@ -241,16 +242,21 @@ final class Model {
     }
 
     private static List<ByteBuffer> values(Index index, Entry entry) {
-        return entry.value().isJson()
+        return isRead(entry, index.includesRaw())
                 ? IndexedValues.of(
-                                entry.value().bytes(),
-                                Pointer.of(index.pointer()),
-                                0,
-                                Long.MAX_VALUE)
+                                entry.value().bytes(), Pointer.of(index.field()), 0, Long.MAX_VALUE)
                         .stream()
                         .map(ByteBuffer::wrap)
                         .toList()
                 : List.of();
+    }
+
+    private static boolean isRead(Entry entry, boolean includeRaw) {
+        try {
+            return (includeRaw ? Value.json(entry.value().bytes()) : entry.value()).isJson();
+        } catch (ConcordException.InvalidRequest notJson) {
+            return false;
+        }
     }
 
     List<Index> indexes() {
@@ -275,7 +281,7 @@ final class Model {
                         .orElse(true)
                 && query.where()
                         .map(it ->
-                                entry.value().isJson()
+                                isRead(entry, it.includesRaw())
                                         && Matcher.of(it).matches(entry.value().bytes()))
                         .orElse(true);
     }
@@ -650,7 +656,7 @@ final class Model {
             case Condition.UpTo(_, Condition each) -> holds(each, entry);
             case Condition.Where(Predicate predicate) ->
                     entry != null
-                            && entry.value().isJson()
+                            && isRead(entry, predicate.includesRaw())
                             && Matcher.of(predicate).matches(entry.value().bytes());
         };
     }

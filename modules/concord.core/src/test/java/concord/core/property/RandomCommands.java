@@ -22,6 +22,7 @@ import concord.core.Value;
 import concord.core.command.Command;
 import concord.core.request.Attribute;
 import concord.core.value.StoredValue;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,7 +170,7 @@ public final class RandomCommands {
                             comparisons[random.nextInt(comparisons.length)],
                             random.nextInt(5));
             case 4 -> Condition.value(value());
-            case 5 -> new Condition.Where(predicate(1));
+            case 5 -> new Condition.Where(wholePredicate(1));
             case 6 -> new Condition.Valued(comparisons[random.nextInt(6)], scalar());
             case 7 -> new Condition.Bytewise(comparisons[random.nextInt(6)], scalar());
             default -> Condition.ALWAYS;
@@ -181,6 +182,9 @@ public final class RandomCommands {
         int number = random.nextInt(4);
         String pointer = List.of("/n", "/t", "/n", "").get(number);
         Index index = Index.of("index " + number, pointer);
+        if (random.nextBoolean()) {
+            index = index.includingRaw();
+        }
         return number == 2 || random.nextInt(30) == 0 ? index.asUnique() : index;
     }
 
@@ -215,7 +219,11 @@ public final class RandomCommands {
         if (random.nextInt(4) == 0) {
             query = query.contains("/2");
         }
-        return query.where(predicate(2));
+        return query.where(wholePredicate(2));
+    }
+
+    private Predicate wholePredicate(int depth) {
+        return random.nextBoolean() ? predicate(depth) : predicate(depth).includingRaw();
     }
 
     /// A predicate about the fields of the documents.
@@ -249,6 +257,13 @@ public final class RandomCommands {
                     case 1 -> "{\"t\":%s}".formatted(scalar());
                     default -> "{\"n\":%s,\"t\":%s}".formatted(scalar(), scalar());
                 });
+    }
+
+    /// A document as raw bytes, with enough white space to be deflated. One in four is broken.
+    private Value rawDocument() {
+        String text = document().toString().replace(":", " :\n" + " ".repeat(random.nextInt(40)));
+        return Value.raw(
+                (text + (random.nextInt(4) == 0 ? "}" : "")).getBytes(StandardCharsets.UTF_8));
     }
 
     private Amend amend() {
@@ -327,6 +342,9 @@ public final class RandomCommands {
         }
         if (kind < 45) {
             return Value.raw(new byte[random.nextInt(200)]);
+        }
+        if (kind < 70) {
+            return rawDocument();
         }
         byte[] bytes = new byte[kind == 99 ? 70_000 : random.nextInt(64)];
         random.nextBytes(bytes);

@@ -97,8 +97,8 @@ class PredicateTest {
     @Test
     void nothingHoldsOfRawBytes() {
         StoredValue raw = StoredValue.of(Value.raw(new byte[] {'1'}));
-        assertTrue(!Matcher.of(Predicate.exists("")).matches(raw));
-        assertTrue(!Matcher.of(Predicate.exists("").not()).matches(raw));
+        assertTrue(!Matcher.of(Predicate.exists("")).matches(raw, false));
+        assertTrue(!Matcher.of(Predicate.exists("").not()).matches(raw, false));
     }
 
     @Test

@@ -42,10 +42,9 @@ final class IndexService {
     }
 
     private CreateIndexResponse create(Call call, CreateIndexRequest request) {
-        IndexDefinition index = request.getIndex();
-        resolver.store(call)
-                .indexes()
-                .create(new Index(index.getName(), index.getPointer(), index.getUnique()));
+        IndexDefinition given = request.getIndex();
+        Index index = new Index(given.getName(), given.getPointer(), given.getUnique());
+        resolver.store(call).indexes().create(given.getIncludeRaw() ? index.includingRaw() : index);
         return CreateIndexResponse.getDefaultInstance();
     }
 
@@ -55,7 +54,8 @@ final class IndexService {
             response.addIndexes(
                     IndexDefinition.newBuilder()
                             .setName(index.name())
-                            .setPointer(index.pointer())
+                            .setPointer(index.field())
+                            .setIncludeRaw(index.includesRaw())
                             .setUnique(index.unique()));
         }
         return response.build();

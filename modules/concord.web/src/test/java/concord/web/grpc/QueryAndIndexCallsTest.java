@@ -143,6 +143,20 @@ class QueryAndIndexCallsTest {
         return entries.stream().map(it -> it.getKey().toStringUtf8()).toList();
     }
 
+    /// A client of 0.1.0 fails on a list that has any other pointer.
+    @Test
+    void anIndexThatIncludesRawValuesIsListedWithAPlainPointer() {
+        var raw =
+                IndexDefinition.newBuilder()
+                        .setName("raw")
+                        .setPointer("/age")
+                        .setIncludeRaw(true)
+                        .build();
+        index.create(CreateIndexRequest.newBuilder().setIndex(raw).build());
+        assertEquals(
+                List.of(raw), index.list(ListIndexesRequest.getDefaultInstance()).getIndexesList());
+    }
+
     @Test
     void anIndexIsCreatedLookedUpListedAndDropped() {
         create("age", "/age", false);
