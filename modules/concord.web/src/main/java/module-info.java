@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /// server as an [concord.core.spi.EndpointProvider].
 ///
 /// @uses concord.core.spi.ConsoleProvider the files of the web console, if it is linked
+/// @uses concord.web.EtcdProvider the users of etcd's API, if it is linked
 /// @uses concord.web.spi.GrpcServiceProvider the gRPC services of the application
 /// @provides concord.core.spi.EndpointProvider the server, with `http.host` and `http.port`
 @NullMarked
@@ -43,6 +44,7 @@ module concord.web {
     exports concord.web.spi;
 
     uses concord.core.spi.ConsoleProvider;
+    uses concord.web.EtcdProvider;
     uses concord.web.spi.GrpcServiceProvider;
 
     provides concord.core.spi.EndpointProvider with

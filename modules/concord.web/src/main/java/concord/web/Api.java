@@ -45,6 +45,7 @@ final class Api {
                         new IdentityRoutes(concord).routes(),
                         new TokenRoutes(concord).routes(),
                         new RoleRoutes(concord).routes(),
+                        new EtcdRoutes(concord).routes(),
                         new AuditRoutes().routes(),
                         new BackupRoutes(concord).routes())
                 .flatMap(List::stream)

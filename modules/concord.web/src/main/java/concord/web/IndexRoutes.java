@@ -72,15 +72,20 @@ final class IndexRoutes {
 
     private static void write(JsonOutput json, Index index) {
         json.text("name", index.name());
-        json.text("path", index.pointer());
+        json.text("path", index.field());
         json.flag("unique", index.unique());
+        if (index.includesRaw()) {
+            json.flag("include_raw", true);
+        }
     }
 
     private Answer create(Exchange exchange) {
         JsonFields body =
-                resolver.json(exchange, "{\"path\": \"/role\"}").only(Set.of("path", "unique"));
-        Index index =
+                resolver.json(exchange, "{\"path\": \"/role\"}")
+                        .only(Set.of("path", "unique", "include_raw"));
+        Index plain =
                 new Index(exchange.parameter(), body.required("path").text(), body.flag("unique"));
+        Index index = body.flag("include_raw") ? plain.includingRaw() : plain;
         indexes(exchange).create(index);
         return Answer.ok(data -> write(data, index));
     }

@@ -5,6 +5,7 @@ import static concord.web.RequestResolver.TIMEOUT;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Key;
 import concord.core.Lease;
 import concord.core.Leases;
@@ -19,6 +20,7 @@ import concord.web.http.Route;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Grants, lists, renews and revokes leases.
@@ -26,6 +28,7 @@ final class LeaseRoutes {
 
     private static final String ALL = "/leases";
     private static final String ONE = "/leases/{id}";
+    private static final String WITH_KEYS = "with_keys";
 
     private final RequestResolver resolver;
 
@@ -36,7 +39,7 @@ final class LeaseRoutes {
     List<Route> routes() {
         return List.of(
                 Route.post(ALL, this::grant, TIMEOUT),
-                Route.get(ALL, this::list, CONSISTENCY, TIMEOUT),
+                Route.get(ALL, this::list, WITH_KEYS, CONSISTENCY, TIMEOUT),
                 Route.get(ONE, this::get, CONSISTENCY, TIMEOUT),
                 Route.post(ONE + "/keepalive", this::keepAlive, TIMEOUT),
                 Route.delete(ONE, this::revoke, TIMEOUT));
@@ -61,8 +64,37 @@ final class LeaseRoutes {
     private Answer list(Exchange exchange) {
         Store store = resolver.store(exchange);
         List<Lease> all = store.leases().list();
+        if (exchange.query().flag(WITH_KEYS)) {
+            Store local = store.reading(Consistency.EVENTUAL); // the list has passed the barrier
+            List<Survey> surveys = all.stream().map(lease -> Survey.of(lease, local)).toList();
+            return Answer.ok(data ->
+                    data.objects("leases", surveys, (json, it) -> it.writeTo(json, store.now())));
+        }
         return Answer.ok(data ->
                 data.objects("leases", all, (json, lease) -> write(json, lease, store.now())));
+    }
+
+    /// A lease with a summary of its keys, of which it can have very many.
+    ///
+    /// @param queued the keys that end in the lease's id, as in etcd's locks and elections
+    private record Survey(Lease lease, int count, Optional<Key> first, List<Key> queued) {
+
+        static Survey of(Lease lease, Store store) {
+            List<Key> keys = store.leases().keys(lease.id());
+            String end = "/" + Long.toString(lease.id(), 16);
+            return new Survey(
+                    lease,
+                    keys.size(),
+                    keys.stream().findFirst(),
+                    keys.stream().filter(key -> key.text().orElse("").endsWith(end)).toList());
+        }
+
+        void writeTo(JsonOutput json, Instant now) {
+            write(json, lease, now);
+            json.number("key_count", count);
+            EntryJson.key(json, "first_key", first);
+            EntryJson.keys(json, "queue_keys", queued);
+        }
     }
 
     private Answer get(Exchange exchange) {
