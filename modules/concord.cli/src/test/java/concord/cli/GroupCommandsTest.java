@@ -229,7 +229,8 @@ class GroupCommandsTest {
             assertEquals("created index by-n", concord.run("index", "create", "by-n", "/n").ok());
             concord.run("index", "create", "by-role", "/role", "--unique").ok();
             assertEquals(
-                    "NAME     POINTER  UNIQUE\nby-n     /n       no\nby-role  /role    yes",
+                    "NAME     POINTER  UNIQUE  RAW VALUES\nby-n     /n       no      skipped\n"
+                            + "by-role  /role    yes     skipped",
                     concord.run("index", "list").ok());
             assertTrue(concord.run("index", "lookup", "by-role", "x").ok().contains("\na "));
             assertTrue(concord.run("index", "lookup", "by-role", "\"5\"").ok().contains("\nb "));

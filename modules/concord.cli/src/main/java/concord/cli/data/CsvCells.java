@@ -9,9 +9,12 @@ import concord.core.Key;
 import concord.core.Value;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Converts between entries and CSV cells. As with `put`, a value is JSON or else a string.
@@ -25,13 +28,17 @@ final class CsvCells {
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r].*", Pattern.DOTALL);
     private static final Pattern BOOLEAN = Pattern.compile("true|false", Pattern.CASE_INSENSITIVE);
     private static final String BASE64 = "base64";
+    private static final String TEXT = "text";
 
     private CsvCells() {}
 
     /// Formats an entry as a CSV row, without a line terminator.
-    static String row(Entry entry) throws IOException {
+    ///
+    /// @param rawAsText whether raw values that are text get the encoding `text`
+    static String row(Entry entry, boolean rawAsText) throws IOException {
         Key key = entry.key();
         Value value = entry.value();
+        Optional<String> text = rawAsText ? value.rawText().map(CsvCells::shown) : Optional.empty();
         return row(
                 List.of(
                         key.text()
@@ -39,9 +46,10 @@ final class CsvCells {
                                 .orElseGet(() -> Base64.getEncoder().encodeToString(key.bytes())),
                         value.isJson()
                                 ? of(value)
-                                : Base64.getEncoder().encodeToString(value.bytes()),
+                                : text.orElseGet(
+                                        () -> Base64.getEncoder().encodeToString(value.bytes())),
                         entry.expiresAt().map(Object::toString).orElse(""),
-                        value.isJson() ? "" : BASE64,
+                        value.isJson() ? "" : text.isPresent() ? TEXT : BASE64,
                         key.text().isPresent() ? "" : BASE64));
     }
 
@@ -74,6 +82,17 @@ final class CsvCells {
             return Value.json(cell.toLowerCase(Locale.ROOT));
         }
         return isShown(cell) ? Value.of(text(cell)) : ValueArgument.jsonOrText(cell);
+    }
+
+    /// Rewrites a row with the encoding `text` to base64, the only encoding of JSON.
+    static void textToBase64(Map<String, String> cells) {
+        if (cells.replace("encoding", TEXT, BASE64)) {
+            cells.computeIfPresent(
+                    "value",
+                    (_, cell) ->
+                            Base64.getEncoder()
+                                    .encodeToString(text(cell).getBytes(StandardCharsets.UTF_8)));
+        }
     }
 
     /// Returns the unescaped text of a cell.

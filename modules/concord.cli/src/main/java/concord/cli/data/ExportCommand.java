@@ -11,6 +11,7 @@ import concord.cli.shell.Progress;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
 import concord.cli.shell.Terminal;
+import concord.cli.shell.UsageException;
 import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Store;
@@ -35,6 +36,7 @@ public final class ExportCommand {
     private static final String PREFIX = "--prefix";
     private static final String FORCE = "--force";
     private static final String CSV = "--csv";
+    private static final String TEXT = "--text";
     private static final String OBJECT = "--object";
 
     private ExportCommand() {}
@@ -44,6 +46,9 @@ public final class ExportCommand {
                 .parameter(FILE, "Output file, or '-' for standard output.")
                 .option(PREFIX, "PREFIX", "Only keys with this prefix. Default: all keys.")
                 .flag(CSV, "Writes CSV, for spreadsheets.")
+                .flag(
+                        TEXT,
+                        "With --csv, writes raw values that are text as text instead of base64.")
                 .flag(OBJECT, "Writes one JSON object, without the prefix and without TTLs.")
                 .flag(FORCE, "Overwrites an existing file.")
                 .reads()
@@ -59,6 +64,9 @@ public final class ExportCommand {
 
     private static int export(Call call) throws IOException {
         call.atMostOneOf(CSV, OBJECT);
+        if (call.flag(TEXT) && !call.flag(CSV)) {
+            throw new UsageException(TEXT + " applies only to CSV; add " + CSV);
+        }
         Range range = Range.prefix(call.option(PREFIX).orElse(""));
         String name = call.parameter(FILE);
         if (name.equals(Input.STANDARD)) {
@@ -140,7 +148,7 @@ public final class ExportCommand {
             return field(entry, call.option(PREFIX).orElse(""));
         }
         return call.flag(CSV)
-                ? CsvCells.row(entry)
+                ? CsvCells.row(entry, call.flag(TEXT))
                 : Answer.object(json -> EntryFields.write(json, entry));
     }
 

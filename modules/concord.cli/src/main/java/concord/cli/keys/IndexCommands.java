@@ -46,9 +46,13 @@ public final class IndexCommands {
 
     private static int list(Call call) throws IOException {
         List<Index> indexes = call.store().indexes().list();
-        Table table = Table.of("NAME", "POINTER", "UNIQUE");
+        Table table = Table.of("NAME", "POINTER", "UNIQUE", "RAW VALUES");
         for (Index index : indexes) {
-            table.row(index.name(), index.pointer(), index.unique() ? "yes" : "no");
+            table.row(
+                    index.name(),
+                    index.field(),
+                    index.unique() ? "yes" : "no",
+                    index.includesRaw() ? "included" : "skipped");
         }
         call.answer()
                 .tell(
@@ -59,8 +63,11 @@ public final class IndexCommands {
 
     private static void fields(JsonGenerator json, Index index) throws IOException {
         json.writeStringField("name", index.name());
-        json.writeStringField("path", index.pointer());
+        json.writeStringField("path", index.field());
         json.writeBooleanField("unique", index.unique());
+        if (index.includesRaw()) {
+            json.writeBooleanField("include_raw", true);
+        }
     }
 
     private static CommandSpec create(Shell shell) {
@@ -68,6 +75,9 @@ public final class IndexCommands {
                 .parameter(NAME, "Index name.")
                 .parameter(POINTER, "JSON Pointer to the field, such as /address/city.")
                 .flag(UNIQUE, "Rejects duplicate values of the field.")
+                .flag(
+                        RawValues.INCLUDE,
+                        "Also indexes raw values that are JSON, such as etcd's clients write.")
                 .note(
                         "Lookups are correct immediately, and fast once the existing entries are"
                                 + " indexed.")
@@ -76,7 +86,8 @@ public final class IndexCommands {
     }
 
     private static int create(Call call) throws IOException {
-        Index index = new Index(call.parameter(NAME), call.parameter(POINTER), call.flag(UNIQUE));
+        Index plain = new Index(call.parameter(NAME), call.parameter(POINTER), call.flag(UNIQUE));
+        Index index = call.flag(RawValues.INCLUDE) ? plain.includingRaw() : plain;
         call.store().indexes().create(index);
         call.answer().tell("created index " + index.name(), json -> fields(json, index));
         return ExitCode.OK;

@@ -75,15 +75,19 @@ public final class KeyCommands {
         } else if (entry.value().isJson()) {
             answer.line(text(entry.value()));
         } else if (call.shell().terminal().outIsScreen()) {
-            throw new UsageException(
-                    "the value is "
-                            + entry.value().length()
-                            + " raw bytes, which could garble the terminal; redirect them with '>"
-                            + " FILE', or print them as base64 with --output json");
+            answer.line(entry.value().rawText().orElseThrow(() -> binary(entry.value())));
         } else {
             answer.bytes(entry.value().bytes());
         }
         return ExitCode.OK;
+    }
+
+    private static UsageException binary(Value value) {
+        return new UsageException(
+                "the value is "
+                        + value.length()
+                        + " raw bytes, which could garble the terminal; redirect them with '>"
+                        + " FILE', or print them as base64 with --output json");
     }
 
     /// Formats a JSON value for display, with strings unquoted.
@@ -116,7 +120,12 @@ public final class KeyCommands {
         call.atMostOneOf(TTL, LEASE);
         Put put =
                 Put.of(key, ValueArgument.read(call))
-                        .lifetime(lifetime(call.time(TTL), call.number(LEASE)))
+                        .lifetime(
+                                lifetime(
+                                        call.time(TTL),
+                                        call.option(LEASE).stream()
+                                                .mapToLong(it -> LeaseCommands.id(LEASE, it))
+                                                .findFirst()))
                         .when(WriteConditions.of(call));
         Written written = call.store().put(call.flag(PREVIOUS) ? put.returningPrevious() : put);
         WriteConditions.check(written.outcome(), key);
@@ -140,7 +149,7 @@ public final class KeyCommands {
         String before =
                 previous.map(entry ->
                                 "\nbefore: "
-                                        + entry.value()
+                                        + RawValues.shown(entry.value())
                                         + " at revision "
                                         + entry.modRevision())
                         .orElse("");

@@ -8,6 +8,7 @@ import concord.cli.shell.Durations;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Table;
+import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Lease;
@@ -15,6 +16,7 @@ import concord.core.Leases;
 import concord.core.Store;
 import concord.json.Seconds;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,12 +27,27 @@ public final class LeaseCommands {
 
     private static final String ID = "ID";
     private static final String TTL = "TTL";
+    private static final String ID_HELP =
+            "Lease id: decimal, or 0x and the digits that etcdctl prints.";
 
     private LeaseCommands() {}
 
     /// Returns the `lease` subcommands.
     public static List<CommandSpec> all(Shell shell) {
         return List.of(grant(shell), list(shell), show(shell), keepAlive(shell), revoke(shell));
+    }
+
+    /// Parses a lease id.
+    static long id(String what, String text) {
+        try {
+            return text.contains("0x") ? Long.decode(text) : Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new UsageException(
+                    what
+                            + " is '"
+                            + text
+                            + "'; it must be a whole number. Put 0x before an id from etcdctl");
+        }
     }
 
     private static CommandSpec grant(Shell shell) {
@@ -60,11 +77,15 @@ public final class LeaseCommands {
     }
 
     private static Table heading() {
-        return Table.of("ID", "TTL", "EXPIRES");
+        return Table.of("ID", "TTL", "EXPIRES", "ID IN HEX");
     }
 
     private static void row(Table table, Lease lease) {
-        table.row(lease.id(), lease.ttl().toMillis() / 1000.0 + "s", lease.expiresAt());
+        table.row(
+                lease.id(),
+                lease.ttl().toMillis() / 1000.0 + "s",
+                lease.expiresAt(),
+                "%#x".formatted(BigInteger.valueOf(lease.id())));
     }
 
     private static CommandSpec list(Shell shell) {
@@ -95,14 +116,14 @@ public final class LeaseCommands {
 
     private static CommandSpec show(Shell shell) {
         return Command.ofServer(shell, "show", "Prints a lease and its attached keys.")
-                .parameter(ID, "Lease id.")
+                .parameter(ID, ID_HELP)
                 .reads()
                 .example("concord lease show 42")
                 .runs(LeaseCommands::show);
     }
 
     private static int show(Call call) throws IOException {
-        long id = call.numberParameter(ID);
+        long id = id(ID, call.parameter(ID));
         Store store = call.store();
         Leases leases = store.leases();
         Lease lease =
@@ -135,10 +156,10 @@ public final class LeaseCommands {
 
     private static CommandSpec keepAlive(Shell shell) {
         return Command.ofServer(shell, "keep-alive", "Renews a lease for its full time to live.")
-                .parameter(ID, "Lease id.")
+                .parameter(ID, ID_HELP)
                 .example("concord lease keep-alive 42")
                 .runs(call -> {
-                    Lease lease = call.store().leases().keepAlive(call.numberParameter(ID));
+                    Lease lease = call.store().leases().keepAlive(id(ID, call.parameter(ID)));
                     call.answer()
                             .tell(
                                     "expires at " + lease.expiresAt(),
@@ -149,10 +170,10 @@ public final class LeaseCommands {
 
     private static CommandSpec revoke(Shell shell) {
         return Command.ofServer(shell, "revoke", "Revokes a lease and deletes its keys.")
-                .parameter(ID, "Lease id.")
+                .parameter(ID, ID_HELP)
                 .example("concord lease revoke 42")
                 .runs(call -> {
-                    long id = call.numberParameter(ID);
+                    long id = id(ID, call.parameter(ID));
                     call.store().leases().revoke(id);
                     call.answer()
                             .tell("revoked " + id, json -> json.writeNumberField("revoked", id));

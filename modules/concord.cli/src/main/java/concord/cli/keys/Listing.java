@@ -45,7 +45,7 @@ final class Listing {
                             entry.modRevision(),
                             entry.version(),
                             expires(entry),
-                            entry.value());
+                            RawValues.shown(entry.value()));
                 }
             }
             rows.end();

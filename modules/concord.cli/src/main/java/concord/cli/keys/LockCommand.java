@@ -3,8 +3,11 @@ package concord.cli.keys;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.shell.Shell;
+import concord.cli.shell.Table;
 import concord.core.recipe.Lock;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,8 +60,7 @@ public final class LockCommand {
     private static int lock(Call call) throws IOException, InterruptedException {
         String name = call.parameter(NAME);
         Lock lock =
-                new Lock(call.store(), name, call.time(TTL).orElse(DEFAULT_TTL))
-                        .as(call.parameters(COMMAND).getFirst()); // arguments may be secrets
+                new Lock(call.store(), name, call.time(TTL).orElse(DEFAULT_TTL)).as(holder(call));
         Optional<Lock.Held> free =
                 lock.acquire(call.time(WAIT).orElse(Duration.ofSeconds(Long.MAX_VALUE)));
         if (free.isEmpty()) {
@@ -70,7 +72,7 @@ public final class LockCommand {
                                     + "'"
                                     + lock.holder()
                                             .filter(it -> !it.isEmpty())
-                                            .map(it -> ": it is held for '" + it + "'")
+                                            .map(it -> ": it is held for '" + Table.clean(it) + "'")
                                             .orElse(""));
             return NOT_HELD;
         }
@@ -88,6 +90,24 @@ public final class LockCommand {
                                 + "' was lost: no server responded within its time to live, or"
                                 + " its key was removed. The program was asked to terminate");
         return NOT_HELD;
+    }
+
+    /// Names the program and this process, but no arguments, which may be secrets.
+    private static String holder(Call call) {
+        return "%s (%s@%s, pid %s)"
+                .formatted(
+                        call.parameters(COMMAND).getFirst(),
+                        System.getProperty("user.name"),
+                        host(),
+                        ProcessHandle.current().pid());
+    }
+
+    private static String host() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException unresolved) {
+            return System.getenv().getOrDefault("HOSTNAME", "unknown");
+        }
     }
 
     private static int run(Call call, Lock.Held held) throws IOException, InterruptedException {

@@ -134,6 +134,9 @@ public final class RangeCommands {
                                 "PREDICATE",
                                 "Predicate on the value, such as '/age >= 30'. Repeatable; all must"
                                         + " match.")
+                        .flag(
+                                RawValues.INCLUDE,
+                                "Also tests raw values that are JSON, such as etcd's clients write.")
                         .option(PREFIX, "TEXT", "Only keys with this prefix.")
                         .option(SUFFIX, "TEXT", "Only keys with this suffix.")
                         .option(CONTAINS, "TEXT", "Only keys that contain this text.")
@@ -164,6 +167,9 @@ public final class RangeCommands {
     private static int query(Call call) throws IOException {
         call.atMostOneOf(COUNT, EXPLAIN, DELETE);
         Query query = wanted(call);
+        if (call.flag(RawValues.INCLUDE) && query.where().isPresent()) {
+            query = query.where(query.where().get().includingRaw());
+        }
         if (call.flag(DELETE) && query.isWhole() && !call.flag(ALL)) {
             throw new UsageException(
                     DELETE
@@ -176,7 +182,9 @@ public final class RangeCommands {
         }
         Store store = call.store();
         if (call.flag(COUNT)) {
-            return tellCount(call, query.prefix(), store.count(query));
+            long count = store.count(query);
+            RawValues.explainSkipped(call, query, count);
+            return tellCount(call, query.prefix(), count);
         }
         if (call.flag(EXPLAIN)) {
             return tellPlan(call, store.explain(query));
@@ -184,12 +192,14 @@ public final class RangeCommands {
         if (call.flag(DELETE)) {
             long deleted = store.deleteWhere(query.isWhole() ? Query.all() : query);
             Globs.explainIfNone(call, query.prefix(), deleted);
+            RawValues.explainSkipped(call, query, deleted);
             call.answer()
                     .tell("deleted " + deleted, json -> json.writeNumberField("deleted", deleted));
             return ExitCode.OK;
         }
         long listed = Listing.print(call, store.stream(query), query.keysOnly());
         Globs.explainIfNone(call, query.prefix(), listed);
+        RawValues.explainSkipped(call, query, listed);
         return ExitCode.OK;
     }
 

@@ -68,7 +68,7 @@ final class TxnAnswer {
                 outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 key(operation),
                 "-",
-                previous.map(it -> "before: " + it.value()).orElse("-"));
+                previous.map(it -> "before: " + RawValues.shown(it.value())).orElse("-"));
     }
 
     private static void entry(
@@ -78,7 +78,7 @@ final class TxnAnswer {
                 result,
                 entry.key(),
                 entry.modRevision(),
-                keysOnly ? "-" : entry.value());
+                keysOnly ? "-" : RawValues.shown(entry.value()));
     }
 
     private static String key(Operation operation) {

@@ -166,11 +166,11 @@ public final class WatchCommand {
         String line =
                 "%-8d  %-6s  %s"
                         .formatted(of.revision(), name(change.type()), Table.clean(change.key()));
-        String value = change.entry().map(it -> "  " + Table.clean(it.value())).orElse("");
+        String value = change.entry().map(it -> "  " + RawValues.shown(it.value())).orElse("");
         String previous =
                 withPrevious
                         ? change.previous()
-                                .map(it -> "  (before: " + Table.clean(it.value()) + ")")
+                                .map(it -> "  (before: " + RawValues.shown(it.value()) + ")")
                                 .orElse("")
                         : "";
         return line + value + previous;

@@ -45,7 +45,7 @@ class CsvCellsTest {
     private static void comesBack(Key key, Value value) throws Exception {
         Entry entry = entry(key, value);
         ImportedLine read =
-                read(CsvCells.row(CsvCells.COLUMNS) + "\n" + CsvCells.row(entry) + "\n");
+                read(CsvCells.row(CsvCells.COLUMNS) + "\n" + CsvCells.row(entry, false) + "\n");
 
         assertEquals(key, read.key());
         assertEquals(value, read.value());
