@@ -5,7 +5,7 @@ import {test} from 'node:test';
 import {eventually, ROOT} from './support/cluster.js';
 import {fixture} from './support/fixture.js';
 
-const {call, open} = fixture();
+const {call, cluster, open} = fixture();
 const MARKUP = `<img src=x onerror=alert(1)></pre><script>alert("'")</script>`;
 
 const put = (key, value, more) => call('POST', '/txn', {success: [{put: {key, value, ...more}}]});
@@ -232,4 +232,86 @@ test('a query explains itself, pages, exports and deletes', async t => {
   await tab.go('indexes');
   await tab.act('Drop', {}, tab.row('Indexes', 'by-n'));
   await tab.texts('td b', ['by-zone']);
+});
+
+const etcdPut = (key, value, lease) =>
+  cluster.etcd('kv/put', {key: btoa(key), value: btoa(value), lease});
+
+test("text and JSON of etcd's clients are read, queried and edited", async t => {
+  const tab = await open(t, ROOT, 'n2');
+  await tab.go('live');
+  await tab.see('Watching');
+  await etcdPut('/e/a', '{"zip": "10003"}');
+  await etcdPut('/e/a ', '=hello');
+  await etcdPut('/e/b\0', '\0');
+  await etcdPut('/e/\xff', '['.repeat(40_000) + ']'.repeat(40_000));
+  await tab.see('=hello');
+
+  await tab.go('query');
+  await tab.fill({'Key prefix': '/e/'});
+  await tab.click('Run query');
+  await tab.see('=hello');
+  const csv = await tab.download(() => tab.act('Export', {Format: {option: 'csv'}}));
+  assert.match(String(csv), /"text",\d+,"'=hello"/);
+  await tab.fill({Field: 'zip', Value: '10003'});
+  await tab.click('Run query');
+  await tab.see('10003 was read as a number');
+  await tab.fill({Value: '"10003"'});
+  await tab.click('Run query');
+  await tab.see('were skipped, such as that of /e/a');
+  await tab.assertAccessible();
+  await tab.fill({'include those that are JSON': true});
+  await tab.click('Run query');
+  await tab.texts('td code', ['/e/a', '"10003"']);
+  await tab.go('indexes');
+  await tab.act('New index', {Name: 'zip', Field: '/zip', 'include those that are JSON': true});
+  assert.match(
+    await tab.act('Look up', {Value: '"10003"'}, tab.row('Indexes', 'included')),
+    /e\/a/,
+  );
+
+  await tab.go('keys', {prefix: '/e/', key: '/e/a'});
+  await tab.texts('.tree code', ['a', 'a␣', 'b\\u{0}', '\\xff']);
+  await tab.texts('.value', ['{\n  "zip": "10003"\n}']);
+  await tab.click('Edit');
+  await tab.submit({Value: '{"zip": 1'});
+  await tab.see('The value was a JSON document');
+  assert.equal((await stored('/e/a')).version, 1);
+  await tab.submit();
+  await tab.texts('.value', ['{"zip": 1']);
+  await tab.act('New key', {Key: '/e/host', Value: 'smtp.internal'});
+  assert.equal((await stored('/e/host')).value, btoa('smtp.internal'));
+});
+
+test("etcd's locks, elections and lease ids are shown, and its users to admins", async t => {
+  const [holder, waiter] = [String(0x375fdb9cb3c3f1fan), String(0xabcdef)];
+  for (const ID of [holder, waiter]) await cluster.etcd('lease/grant', {ID, TTL: 3000});
+  await cluster.etcd('lock/lock', {name: btoa('/migration'), lease: holder});
+  await etcdPut('/migration/abcdef', '', waiter);
+  await cluster.etcd('election/campaign', {
+    name: btoa('chief'),
+    value: btoa('node-a'),
+    lease: holder,
+  });
+  await cluster.etcd('auth/user/add', {name: 'ann', password: 'secret'});
+  await cluster.etcd('auth/role/add', {name: 'patroni'});
+  await cluster.etcd('auth/user/grant', {user: 'ann', role: 'patroni'});
+
+  const tab = await open(t);
+  await tab.go('locks');
+  await tab.see('holds', tab.row('Locks', /migration.*etcd lock.*0x375fdb9cb3c3f1fa/));
+  await tab.see('waits behind 1', tab.row('Locks', '0xabcdef'));
+  await tab.see('node-a', tab.row('Locks', 'etcd election'));
+  await tab.see('/migration/abcdef', tab.row('Leases', '0xabcdef'));
+  await tab.go('access');
+  await tab.see('patroni', tab.row('Users', 'ann'));
+  assert.deepEqual(await call('GET', '/etcd/users'), {users: [{name: 'ann', roles: ['patroni']}]});
+
+  const {token} = await call('POST', '/tokens', {name: 'limited', roles: ['deployer']});
+  for (const path of ['etcd/users', 'leases?with_keys=true']) {
+    const answer = await fetch(`${cluster.members.n1.address}/api/v1/${path}`, {
+      headers: {'X-API-Key': token},
+    });
+    assert.equal(answer.status, 403, path);
+  }
 });

@@ -59,6 +59,20 @@ test('readers share a lock, but wait for an earlier writer', () => {
   );
 });
 
+test("a recipe shares a queue with etcd's lock of its prefix, but not with a longer name", () => {
+  const entries = [
+    {key: 'locks/a/1f', lease: 31, value: '""', encoding: 'base64'},
+    {key: 'locks/a/b/0000000000000002', lease: 2},
+    {key: 'locks/a/0000000000000003', lease: 3},
+  ];
+  assert.deepEqual(
+    placesOf(entries.map((it, at) => ({...it, create_revision: at}))).map(
+      it => `${it.kind} ${it.name} ${it.ahead}`,
+    ),
+    ['etcd lock locks/a 0', 'Lock a 1', 'Lock a/b 0'],
+  );
+});
+
 test('the findings of a limping cluster of seven come worst first', () => {
   const time = '2026-01-01T00:00:00Z';
   const members = [0, 0, 0, 0, 5000, null, null].map((lag_entries, at) => ({

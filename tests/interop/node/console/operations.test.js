@@ -115,6 +115,7 @@ test('revoking the holder passes a lock to a waiting `concord lock`', async t =>
   await tab.go('locks');
   const waiter = tab.row('Locks', 'cat');
   await tab.see('waits behind 2', waiter);
+  await tab.see(new RegExp(`cat \\(.+@.+, pid ${client.pid}\\)`), waiter);
   await tab.act('Revoke', {}, tab.row('Locks', 'worker-2'));
   const revokedAfter = Math.floor(Date.now() / 1000) * 1000;
   await tab.act('Revoke', {}, tab.row('Locks', 'worker-1'));

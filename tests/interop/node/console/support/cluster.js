@@ -43,10 +43,12 @@ export const options = settings =>
 export class Cluster {
   members = {};
   #ports = {};
+  #etcdPort;
 
   async start() {
     const ids = ['n1', 'n2', 'n3'];
     for (const id of ids) this.#ports[id] = await freePort();
+    this.#etcdPort = await freePort();
     await Promise.all(ids.map(id => this.#create(id).start()));
   }
 
@@ -63,6 +65,17 @@ export class Cluster {
     return this.#address(id);
   }
 
+  /** Calls etcd's API, which only n2 serves, through its JSON gateway. */
+  async etcd(path, body) {
+    const answer = await fetch(`http://127.0.0.1:${this.#etcdPort}/v3/${path}`, {
+      method: 'POST',
+      headers: {Authorization: ROOT},
+      body: JSON.stringify(body),
+    });
+    if (!answer.ok) throw new Error(await answer.text());
+    return answer.json();
+  }
+
   #address = id => `127.0.0.1:${this.#ports[id]}`;
 
   #create(id) {
@@ -73,6 +86,7 @@ export class Cluster {
       'raft-election-timeout': '3s', // no spurious elections on a busy machine
       'audit-enabled': true,
       'audit-keys': true,
+      ...(id === 'n2' && {'etcd-port': this.#etcdPort}),
     };
     this.members[id] = new Server(ROOT, options(settings));
     return this.members[id];

@@ -18,6 +18,7 @@ export function useSessionState() {
     POLL_MS,
   );
   const identity = useCall(get('/whoami'), 5 * POLL_MS);
+  const etcd = useCall(get('/etcd'));
   const members = useRef([]);
   if (status.data) members.current = status.data.members ?? named(status.data, members.current);
   return {
@@ -25,6 +26,7 @@ export function useSessionState() {
     error: status.error,
     members: members.current,
     identity,
+    servesEtcd: etcd.data?.served,
     ...permissions(identity.data?.grants ?? []),
   };
 }

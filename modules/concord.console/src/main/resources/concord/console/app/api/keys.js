@@ -41,6 +41,18 @@ export async function read(key, revision, signal) {
   }
 }
 
+/** The entries of those keys that exist, in as many requests as batch.max requires. */
+export async function readAll(keys, signal) {
+  try {
+    const found = keys.length ? await call(post('/kv/bulk/get', {keys}), signal) : {};
+    return Object.entries(found).flatMap(([key, entry]) => (entry.error ? [] : {...entry, key}));
+  } catch (error) {
+    if (error.code !== 'BATCH_TOO_LARGE') throw error;
+    const halves = [keys.slice(0, keys.length / 2), keys.slice(keys.length / 2)];
+    return (await Promise.all(halves.map(half => readAll(half, signal)))).flat();
+  }
+}
+
 /** Up to `limit` versions, from `entry` back to its creation or to the end of the history. */
 export async function history(entry, limit, signal) {
   const versions = [entry];

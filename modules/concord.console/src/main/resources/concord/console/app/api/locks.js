@@ -1,5 +1,6 @@
 // Reads the queues that Concord's recipes keep: one leased key per holder or waiter, named
 // KIND/NAME/LEASE and ordered by create revision. That revision is the fencing token.
+// etcd's locks and elections are the same, but have any name, no KIND and a raw value.
 import {call, get} from './http.js';
 import {watch} from './watch.js';
 
@@ -10,24 +11,31 @@ export const KINDS = {
   'semaphores/': 'Semaphore',
 };
 
-const PLACE = /^(\w+\/)(.*)\/[0-9a-f]{16}([rw]?)$/s;
+const PLACE = /^(.*\/)(-?[0-9a-f]{1,16})([rw]?)$/s;
 
 const order = (a, b) => Number(BigInt(a.create_revision) - BigInt(b.create_revision));
 
-/** A reader waits only for earlier writers. Others wait for everything earlier. */
+/** A reader waits only for earlier writers. Only etcd's clients also wait for longer names. */
 const blocks = (other, place) =>
   other.key.startsWith(place.queue) &&
+  (place.isEtcd || !other.key.includes('/', place.queue.length)) &&
   order(other, place) < 0 &&
   (place.mode !== 'r' || other.key.endsWith('w'));
 
+function placeOf(entry) {
+  const [, queue, id, mode] = entry.key.match(PLACE) ?? [];
+  if (entry.encoding && id === BigInt(entry.lease).toString(16)) {
+    const kind = entry.value === '""' ? 'etcd lock' : 'etcd election';
+    return {...entry, kind, name: queue.slice(0, -1), mode, queue, isEtcd: true};
+  }
+  const root = id?.length === 16 && Object.keys(KINDS).find(it => queue.startsWith(it));
+  return root ? {...entry, kind: KINDS[root], name: queue.slice(root.length, -1), mode, queue} : [];
+}
+
 /** The places among the entries, by queue, each with the number of places `ahead` of it. */
 export function placesOf(entries) {
-  const leased = entries.filter(entry => entry.lease && PLACE.test(entry.key));
-  const places = leased.map(entry => {
-    const [, root, name, mode] = entry.key.match(PLACE);
-    const place = {...entry, kind: KINDS[root], name, mode, queue: `${root}${name}/`};
-    return {...place, ahead: leased.filter(other => blocks(other, place)).length};
-  });
+  const all = entries.filter(entry => entry.lease).flatMap(placeOf);
+  const places = all.map(place => ({...place, ahead: all.filter(it => blocks(it, place)).length}));
   return places.sort((a, b) => a.queue.localeCompare(b.queue) || order(a, b));
 }
 

@@ -1,5 +1,7 @@
 // Conversions between an entry's value, bytes and text.
-import {pretty} from './json.js';
+import {documentOf, pretty} from './json.js';
+
+const hex = (number, width) => number.toString(16).padStart(width, '0');
 
 export const utf8 = text => new TextEncoder().encode(text);
 
@@ -25,8 +27,19 @@ export function textOf(entry) {
   }
 }
 
+/** The JSON of a value, also of raw text that is an object or array; otherwise undefined. */
+export const jsonOf = entry => (entry.encoding ? documentOf(textOf(entry)) : entry.value);
+
+/** The value for a table cell. */
+export const inline = entry => (entry.encoding ? (textOf(entry) ?? '(raw bytes)') : entry.value);
+
+/** A key in Base64 as ASCII with `\xff` for other bytes, without its first `skipped` bytes. */
+export const escapedKey = (base64, skipped = 0) =>
+  atob(base64)
+    .slice(skipped)
+    .replace(/[^ -~]|\\/g, byte => `\\x${hex(byte.charCodeAt(0), 2)}`);
+
 export function hexDump(bytes) {
-  const hex = (number, width) => number.toString(16).padStart(width, '0');
   const lines = [];
   for (let at = 0; at < bytes.length; at += 16) {
     const row = [...bytes.subarray(at, at + 16)];
@@ -38,5 +51,7 @@ export function hexDump(bytes) {
 }
 
 /** The most readable multi-line form of a value. */
-export const readable = entry =>
-  entry.encoding ? (textOf(entry) ?? hexDump(bytesOf(entry))) : pretty(entry.value);
+export function readable(entry) {
+  const json = jsonOf(entry);
+  return json ? pretty(json) : (textOf(entry) ?? hexDump(bytesOf(entry)));
+}

@@ -1,4 +1,5 @@
 // Entries as a table, as CSV and as JSON lines.
+import {textOf} from './bytes.js';
 import {fields, raw, stringify} from './json.js';
 
 /** Objects with more distinct fields than this stay in one column. */
@@ -29,7 +30,16 @@ function jsonCell(json = '') {
   return /^[{[]/.test(json) ? textCell(json) : json;
 }
 
-export function toCsv(entries) {
+/** Raw text as text, unless an import could not tell its beginning from the guard of a formula. */
+function decoded(entry) {
+  const text = entry.encoding && textOf(entry);
+  return text === undefined || /^[\s']/.test(text)
+    ? entry
+    : {...entry, value: JSON.stringify(text), encoding: 'text'};
+}
+
+export function toCsv(stored) {
+  const entries = stored.map(decoded);
   const {columns, rows} = tabulate(entries);
   const labels = ['key', 'key_encoding', 'encoding'].filter(
     name => name === 'key' || entries.some(entry => entry[name]),

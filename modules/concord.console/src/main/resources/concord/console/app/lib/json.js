@@ -60,6 +60,21 @@ export function rawOrString(text) {
   }
 }
 
+/** The server's limit. Indentation grows with the square of the depth. */
+const MAX_DEPTH = 500;
+
+/** Text without its white space if it is a JSON object or array, otherwise undefined. */
+export function documentOf(text = '') {
+  try {
+    const json = raw(text).text;
+    let depth = 0;
+    const fits = token => (depth += opens(token) - closes(token)) <= MAX_DEPTH;
+    return opens(json[0]) && json.match(TOKEN).every(fits) ? json : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 export function stringify(value) {
   if (value instanceof Raw) return value.text;
   if (Array.isArray(value)) return `[${value.map(stringify).join(',')}]`;

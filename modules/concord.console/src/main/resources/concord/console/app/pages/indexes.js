@@ -4,7 +4,7 @@ import {useCall} from '../lib/hooks.js';
 import {html} from '../lib/preact.js';
 import {useSession} from '../session.js';
 import {Action} from '../ui/action.js';
-import {Checks, Field} from '../ui/form.js';
+import {Checks, Field, IncludeRaw} from '../ui/form.js';
 import {Card, LoadedTable, Page, Table} from '../ui/layout.js';
 import {KeyLink} from '../ui/value.js';
 
@@ -20,6 +20,7 @@ export default function Indexes() {
     Name: index => html`<b>${index.name}</b>`,
     Field: index => html`<code>${index.path}</code>`,
     Unique: index => (index.unique ? 'yes' : 'no'),
+    'Raw values': index => (index.include_raw ? 'included' : 'skipped'),
     Actions: may('read', '') && actions,
   };
   return html`
@@ -32,11 +33,15 @@ export default function Indexes() {
     <//>`;
 }
 
+const creation = ({name, path, unique, raw}) =>
+  put(pathOf(name), {path, unique: Boolean(unique), include_raw: raw && true});
+
 const Create = () => html`
   <${Action} label="New index" confirm="Create" primary done="Index created"
-    request=${({name, path, unique}) => put(pathOf(name), {path, unique: Boolean(unique)})}>
+    request=${creation}>
     <${Field} label="Name" name="name" required />
     <${Field} label="Field" name="path" hint="A JSON Pointer, such as /address/city." required />
+    <${IncludeRaw} />
     <${Checks} label="Constraint" name="unique" options=${['unique']} />
     <small>Other writes wait while a unique index is built.</small>
   <//>`;

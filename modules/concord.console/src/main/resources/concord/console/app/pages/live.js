@@ -1,6 +1,7 @@
 // A watch. A pause closes the stream, and resuming continues after the last event received.
 import {get} from '../api/http.js';
 import {watch} from '../api/watch.js';
+import {inline} from '../lib/bytes.js';
 import {clock, count, shorten} from '../lib/format.js';
 import {html, useEffect, useRef, useState} from '../lib/preact.js';
 import {useSession} from '../session.js';
@@ -15,7 +16,7 @@ const TYPES = Object.keys(TONES);
 const TRANSIENT = ['UNREACHABLE', 'CLUSTER_UNAVAILABLE', 'OVERLOADED', 'TIMEOUT'];
 
 const sleep = millis => new Promise(resolve => setTimeout(resolve, millis));
-const preview = entry => (entry?.encoding ? '(raw bytes)' : shorten(entry?.value ?? ''));
+const preview = entry => entry?.value && shorten(inline(entry));
 
 const COLUMNS = {
   Time: change => clock(change.time),

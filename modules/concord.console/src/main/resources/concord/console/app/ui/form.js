@@ -20,7 +20,8 @@ export function Field({label, hint, as = 'input', ...rest}) {
   return html`
     <div class="field">
       <label for=${id}>${label}</label>
-      <${as} id=${id} spellcheck=${false} aria-describedby=${hint && `${id}-hint`} ...${rest} />
+      <${as} id=${id} spellcheck=${false} aria-describedby=${hint ? `${id}-hint` : null}
+        ...${rest} />
       ${hint && html`<small id="${id}-hint">${hint}</small>`}
     </div>`;
 }
@@ -43,6 +44,10 @@ export function Checks({label, name, options, initial = []}) {
     </label>`;
   return html`<fieldset><legend>${label}</legend>${options.map(check)}</fieldset>`;
 }
+
+export const IncludeRaw = () => html`
+  <${Checks} label="Raw values, such as etcd's clients write" name="raw"
+    options=${['include those that are JSON']} />`;
 
 /** Guards an action that cannot be undone. */
 export const TypeToConfirm = ({word}) => html`

@@ -1,5 +1,5 @@
 // Keys, values and lifetimes. Stored data only ever becomes text nodes.
-import {bytesOf, hexDump, readable, textOf} from '../lib/bytes.js';
+import {bytesOf, escapedKey, hexDump, jsonOf, readable, textOf} from '../lib/bytes.js';
 import {diff} from '../lib/diff.js';
 import {duration, shorten, size} from '../lib/format.js';
 import {indented} from '../lib/json.js';
@@ -13,12 +13,27 @@ const MAX_SHOWN = 100_000;
 
 export const parentOf = key => key.match(/^.*[/:]/s)?.[0] ?? '';
 
-/** `of` is a key or an entry. HTTP cannot address a binary key, so that gets no link. */
-export function KeyLink({of}) {
-  if (of.key_encoding) return html`<code>${of.key}</code> <${Badge}>binary key<//>`;
-  const key = of.key ?? of;
-  return html`<a href=${link('keys', {prefix: parentOf(key), key})}><code>${key}</code></a>`;
+const INVISIBLE = /(^ | $|[\p{Cc}\p{Cf}]|[^\S ])/u;
+
+/** A key or a part of one, with a mark for each character that would not be seen. */
+export function KeyText({text}) {
+  const name = it => (it === ' ' ? '␣' : `\\u{${it.codePointAt(0).toString(16)}}`);
+  const part = (it, at) => (at % 2 ? html`<mark>${name(it)}</mark>` : it);
+  return html`<code>${text.split(INVISIBLE).map(part)}</code>`;
 }
+
+/** `of` is a key or an entry. HTTP cannot address a binary key, so that gets no link. */
+export function KeyLink({of, skipped}) {
+  if (of.key_encoding)
+    return html`<code>${escapedKey(of.key, skipped)}</code> <${Badge}>binary key<//>`;
+  const key = of.key ?? of;
+  return html`<a href=${link('keys', {prefix: parentOf(key), key})}><${KeyText} text=${key} /></a>`;
+}
+
+/** Also in hexadecimal, as etcdctl and the keys of locks have it. */
+export const leaseLink = id => html`
+  <a href=${link('locks', {lease: id})}>${id}</a><br />
+  <small>${BigInt(id).toString(16).replace(/\b/, '0x')}</small>`;
 
 function coloured(json) {
   return indented(json).map((token, at, tokens) => {
@@ -33,8 +48,9 @@ export function Value({entry}) {
   const [chosen, choose] = useState();
   const [bytes, text] = useMemo(() => [bytesOf(entry), textOf(entry)], [value, encoding]);
   const isLong = bytes.length > MAX_SHOWN;
+  const json = useMemo(() => !isLong && jsonOf(entry), [bytes]);
   const views = {
-    ...(!encoding && !isLong && {JSON: () => coloured(value)}),
+    ...(json && {JSON: () => coloured(json)}),
     ...(text !== undefined && {Text: () => shorten(text, MAX_SHOWN)}),
     Bytes: () => hexDump(bytes.subarray(0, MAX_SHOWN)),
   };

@@ -22,15 +22,36 @@ export default function Access() {
     Actions: token => html`<${Revoke} token=${token} isOwn=${token.id === own?.id} />`,
   };
   const create = roles.data && html`<${Create} roles=${roles.data.roles} />`;
+  const unchecked = html`
+    <${Notice} tone="warn">
+      Tokens are not checked until you set auth.enabled or run etcdctl auth enable.
+    <//>`;
   return html`
     <${Page} title="Tokens and roles"
       about="A token has roles. A role grants permissions on key prefixes.">
-      ${!own && html`<${Notice} tone="warn">Tokens are not checked until you set auth.enabled.<//>`}
+      ${!own && unchecked}
       <${Card} title="Tokens" actions=${create}>
         <${LoadedTable} label="Tokens" state=${tokens} list="tokens" columns=${columns} id="id"
           empty="No tokens." />
       <//>
       <${Roles} state=${roles} />
+      <${EtcdUsers} />
+    <//>`;
+}
+
+function EtcdUsers() {
+  const {servesEtcd} = useSession();
+  const state = useCall(get('/etcd/users'));
+  if (!servesEtcd && !state.data?.users.length) return null;
+  const columns = {
+    Name: user => html`<b>${user.name}</b>`,
+    Roles: user => user.roles.map(role => html`<${Badge}>${role}<//>`),
+  };
+  return html`
+    <${Card} title="Users of etcd's API">
+      <p class="muted">These have roles of their own. Manage both with etcdctl.</p>
+      <${LoadedTable} label="Users" state=${state} list="users" columns=${columns} id="name"
+        empty="No users." />
     <//>`;
 }
 

@@ -5,12 +5,11 @@ import {download} from '../../lib/export.js';
 import {useLoad} from '../../lib/hooks.js';
 import {raw} from '../../lib/json.js';
 import {html, useEffect, useRef, useState} from '../../lib/preact.js';
-import {link} from '../../lib/router.js';
 import {POLL_MS, useSession} from '../../session.js';
 import {Action, Curl, open} from '../../ui/action.js';
 import {Seconds} from '../../ui/form.js';
 import {Card, Empty, Facts, Loaded, Notice} from '../../ui/layout.js';
-import {Countdown, Value} from '../../ui/value.js';
+import {Countdown, KeyText, leaseLink, Value} from '../../ui/value.js';
 import {EditDialog} from './editor.js';
 import {History} from './history.js';
 
@@ -38,7 +37,7 @@ export function Detail({name, back}) {
     <a class="back" href=${back}>Back to the folder</a>
     <${Card}>
       <div class="heading">
-        <h2 ref=${heading} tabindex="-1"><code>${name}</code></h2>
+        <h2 ref=${heading} tabindex="-1"><${KeyText} text=${name} /></h2>
         ${entry && html`<${Actions} entry=${entry} />`}
       </div>
       <${Loaded} state=${state} view=${view} />
@@ -56,9 +55,7 @@ const facts = entry => ({
     : entry.lease
       ? 'as its lease'
       : 'unlimited',
-  Lease: entry.lease
-    ? html`<a href=${link('locks', {lease: entry.lease})}>${entry.lease}</a>`
-    : 'none',
+  Lease: entry.lease ? leaseLink(entry.lease) : 'none',
 });
 
 function Actions({entry}) {

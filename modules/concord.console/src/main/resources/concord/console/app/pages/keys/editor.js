@@ -1,9 +1,9 @@
 // Creating and editing a key. Both are conditional, so neither overwrites an unseen value.
 import {failure, put} from '../../api/http.js';
 import {isPlain, putKey, read, write} from '../../api/keys.js';
-import {textOf, toBase64, utf8} from '../../lib/bytes.js';
-import {pretty, raw} from '../../lib/json.js';
-import {html, useMemo, useState} from '../../lib/preact.js';
+import {jsonOf, textOf, toBase64, utf8} from '../../lib/bytes.js';
+import {documentOf, pretty, raw} from '../../lib/json.js';
+import {html, useMemo, useRef, useState} from '../../lib/preact.js';
 import {go} from '../../lib/router.js';
 import {ActionDialog} from '../../ui/action.js';
 import {Field, Seconds, Select} from '../../ui/form.js';
@@ -17,6 +17,8 @@ const FORMATS = {
   jsonFile: 'Upload a JSON file',
   file: 'Upload a file as raw bytes',
 };
+
+const ETCD_HINT = "etcd's clients read raw bytes unchanged, and a JSON string with its quotes.";
 
 const base64 = text => ({value: JSON.stringify(text), encoding: 'base64'});
 
@@ -36,7 +38,8 @@ async function putRequest(key, values, options) {
   return putKey(key, {value: raw(value), encoding, ...options});
 }
 
-const lifetime = ({lease, ttl}) => (lease ? {lease: raw(lease)} : ttl ? {ttl: Number(ttl)} : {});
+const lifetime = ({lease, ttl}) =>
+  lease ? {lease: raw(BigInt(lease))} : ttl ? {ttl: Number(ttl)} : {};
 
 /** A textarea drops carriage returns, so text that has them is edited as Base64. */
 function draftOf(entry) {
@@ -47,11 +50,11 @@ function draftOf(entry) {
     : {format: 'text', text};
 }
 
-function ValueFields({draft = {format: 'json'}}) {
+function ValueFields({draft, hint}) {
   const [format, setFormat] = useState(draft.format);
   const isFile = format === 'file' || format === 'jsonFile';
   return html`
-    <${Select} label="Format" name="format" options=${FORMATS} initial=${draft.format}
+    <${Select} label="Format" name="format" options=${FORMATS} initial=${draft.format} hint=${hint}
       onChange=${event => setFormat(event.target.value)} />
     ${isFile && html`<${Field} label="File" name="file" type="file" required />`}
     <div hidden=${isFile}>
@@ -59,7 +62,7 @@ function ValueFields({draft = {format: 'json'}}) {
     </div>`;
 }
 
-export function CreateDialog({prefix}) {
+export function CreateDialog({prefix, servesEtcd}) {
   function request(values) {
     if (values.ttl && values.lease) throw new Error('Give a time to live or a lease, not both.');
     return putRequest(values.key, values, {absent: true, ...lifetime(values)});
@@ -75,10 +78,12 @@ export function CreateDialog({prefix}) {
     <${ActionDialog} title="New key" confirm="Create" done="Key created" request=${request}
       run=${run}>
       <${Field} label="Key" name="key" defaultValue=${prefix} required />
-      <${ValueFields} />
+      <${ValueFields} draft=${{format: servesEtcd ? 'text' : 'json'}}
+        hint=${servesEtcd && ETCD_HINT} />
       <div class="fields">
         <${Seconds} label="Time to live in seconds" placeholder="unlimited" />
-        <${Field} label="Lease" name="lease" pattern="[1-9][0-9]*" placeholder="none" />
+        <${Field} label="Lease" name="lease" pattern="[1-9][0-9]*|0x[0-9a-f]+"
+          placeholder="none" />
       </div>
     <//>`;
 }
@@ -107,8 +112,18 @@ export function EditDialog({entry}) {
     throw failure('CONDITION_FAILED', `Somebody has ${change}. Nothing was saved.`);
   }
 
+  // The server does not validate raw bytes.
+  const questioned = useRef();
+  function questionBrokenJson({format, text}) {
+    if (format !== 'text' || !jsonOf(entry) || !entry.encoding) return;
+    if (documentOf(text) || questioned.current === text) return;
+    questioned.current = text;
+    throw new Error('The value was a JSON document, and this text is not. Save again to store it.');
+  }
+
   // A put replaces the lifetime, so the remaining one is read just before it.
   async function run(_, values) {
+    questionBrokenJson(values);
     const current = await readUnchanged(values);
     try {
       await write(await request(values, current));

@@ -1,5 +1,6 @@
 // The key space as folders, beside the selected key.
 import {get, post} from '../../api/http.js';
+import {utf8} from '../../lib/bytes.js';
 import {usePages} from '../../lib/hooks.js';
 import {html, useLayoutEffect} from '../../lib/preact.js';
 import {go, link} from '../../lib/router.js';
@@ -7,21 +8,21 @@ import {useSession} from '../../session.js';
 import {Curl, open} from '../../ui/action.js';
 import {Field, Form} from '../../ui/form.js';
 import {Badge, Card, Empty, Icon, Loaded, Page, Pager} from '../../ui/layout.js';
-import {Countdown, KeyLink, parentOf} from '../../ui/value.js';
+import {Countdown, KeyLink, KeyText, parentOf} from '../../ui/value.js';
 import {Detail} from './detail.js';
 import {CreateDialog} from './editor.js';
 
 const PAGE_SIZE = 50;
 
 export default function Keys({params: {prefix = '', pattern = '', key}}) {
-  const {may, prefixes} = useSession();
+  const {may, prefixes, servesEtcd} = useSession();
   // The fields follow the address, also after the browser's Back button.
   useLayoutEffect(() => document.forms.search.reset(), [prefix, pattern]);
   // Creating a key is a conditional write, which also needs the permission to read.
   const start = [prefix, ...prefixes('write'), ...prefixes('read')].find(
     it => may('write', it) && may('read', it),
   );
-  const create = () => open(html`<${CreateDialog} prefix=${start} />`);
+  const create = () => open(html`<${CreateDialog} prefix=${start} servesEtcd=${servesEtcd} />`);
   const actions =
     start !== undefined && html`<button class="primary" onClick=${create}>New key</button>`;
   const listing = may('read', prefix)
@@ -62,7 +63,9 @@ function Breadcrumbs({prefix}) {
 }
 
 const folderItem = (prefix, name) => html`
-  <li><a href=${link('keys', {prefix})}><${Icon} name="folder" /><code>${name}</code></a></li>`;
+  <li>
+    <a href=${link('keys', {prefix})}><${Icon} name="folder" /><${KeyText} text=${name} /></a>
+  </li>`;
 
 function Listing({prefix, pattern, selected}) {
   const pages = usePages(cursor =>
@@ -79,13 +82,19 @@ function Listing({prefix, pattern, selected}) {
   const nameOf = key => key.slice(parentOf(prefix).length) || key;
   const item = child => {
     if (typeof child === 'string') return folderItem(child, nameOf(child));
-    if (child.key_encoding) return html`<li><${KeyLink} of=${child} /></li>`;
+    if (child.key_encoding) {
+      return html`
+        <li class="binary">
+          <${Icon} name=${child.revision ? 'file' : 'folder'} />
+          <${KeyLink} of=${child} skipped=${utf8(parentOf(prefix)).length} />
+        </li>`;
+    }
     const {key, lease, ttl} = child;
     const lifetime = lease ? 'leased' : ttl && html`<${Countdown} of=${child} />`;
     return html`
       <li>
         <a href=${link('keys', {prefix, pattern, key})} aria-current=${key === selected}>
-          <${Icon} name="file" /><code>${nameOf(key)}</code>
+          <${Icon} name="file" /><${KeyText} text=${nameOf(key)} />
           ${lifetime && html`<${Badge}>${lifetime}<//>`}
         </a>
       </li>`;

@@ -1,5 +1,6 @@
 // The holders and waiters of locks, elections and semaphores.
 import {call, get} from '../../api/http.js';
+import {readAll} from '../../api/keys.js';
 import {KINDS, placesOf, since} from '../../api/locks.js';
 import {textOf} from '../../lib/bytes.js';
 import {dateTime, NONE, shorten} from '../../lib/format.js';
@@ -7,18 +8,27 @@ import {useLoad} from '../../lib/hooks.js';
 import {html} from '../../lib/preact.js';
 import {POLL_MS, useSession} from '../../session.js';
 import {Badge, Card, LoadedTable, Notice, Page} from '../../ui/layout.js';
-import {LeaseDetail, leaseLink, Leases, Revoke} from './leases.js';
+import {leaseLink} from '../../ui/value.js';
+import {LeaseDetail, Leases, Revoke} from './leases.js';
 
 const MAX_KEYS = 500;
 const MODES = {r: ' (read)', w: ' (write)', '': ''};
 
-async function load(prefixes, signal) {
-  const lists = await Promise.all(
-    prefixes.map(prefix => call(get('/kv', {prefix, limit: MAX_KEYS}), signal)),
-  );
+/** etcd's queues can be anywhere, so they are found through the keys of the leases. */
+async function load(prefixes, readsAll, signal) {
+  const [{leases}, ...lists] = await Promise.all([
+    call(get('/leases', {with_keys: readsAll}), signal),
+    ...prefixes.map(prefix => call(get('/kv', {prefix, limit: MAX_KEYS}), signal)),
+  ]);
+  const queued = leases
+    .flatMap(lease => lease.queue_keys ?? [])
+    .filter(key => !prefixes.some(prefix => key.startsWith(prefix)))
+    .sort();
+  const others = await readAll(queued.slice(0, MAX_KEYS), signal);
   return {
-    places: lists.flatMap(list => placesOf(list.entries)),
-    isCut: lists.some(list => list.next_cursor),
+    leases,
+    places: [...lists.map(list => list.entries), others].flatMap(placesOf),
+    isCut: queued.length > MAX_KEYS || lists.some(list => list.next_cursor),
   };
 }
 
@@ -33,13 +43,20 @@ function readable({may, prefixes}) {
 export default function Locks({params}) {
   const session = useSession();
   const prefixes = readable(session);
-  const state = useLoad(signal => load(prefixes, signal), [prefixes.join()], POLL_MS);
+  const readsAll = session.may('read', '');
+  const state = useLoad(
+    signal => load(prefixes, readsAll, signal),
+    [prefixes.join(), readsAll],
+    POLL_MS,
+  );
   const columns = {
     Name: place => html`<code>${place.name}</code>`,
     Kind: place => place.kind + MODES[place.mode],
     State: stateOf,
     Client: place =>
-      place.value === 'null' ? NONE : html`<code>${shorten(textOf(place) ?? '')}</code>`,
+      ['null', '""'].includes(place.value)
+        ? NONE
+        : html`<code>${shorten(textOf(place) ?? '')}</code>`,
     Since: place => html`<${Since} place=${place} />`,
     'Fencing token': place => place.create_revision,
     Lease: place => leaseLink(place.lease),
@@ -48,17 +65,18 @@ export default function Locks({params}) {
       (place => session.may('delete', place.key) && html`<${Revoke} id=${place.lease} />`),
   };
   const cut = html`
-    <${Notice}>Only the first ${MAX_KEYS} of each kind are shown.<//>`;
+    <${Notice}>Only the first ${MAX_KEYS} of each kind are shown, so a queue may be incomplete.<//>`;
   return html`
     <${Page} title="Locks and leases"
       about="Each holder and waiter has a lease. Revoking it frees its place.">
       ${params.lease && html`<${LeaseDetail} key=${params.lease} id=${params.lease} />`}
       <${Card} title="Locks">
         <${LoadedTable} label="Locks" state=${state} list="places" columns=${columns} id="key"
-          empty=${prefixes.length ? 'No lock is held.' : 'Your token cannot read any locks.'} />
+          empty=${readsAll ? 'No lock is held.' : 'Your token sees no locks.'} />
         ${state.data?.isCut && cut}
+        ${!readsAll && html`<small>Finding etcd's locks needs a token that reads all keys.</small>`}
       <//>
-      <${Leases} />
+      <${Leases} state=${state} />
     <//>`;
 }
 

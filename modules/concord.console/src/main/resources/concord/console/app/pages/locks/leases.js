@@ -8,13 +8,11 @@ import {POLL_MS, useSession} from '../../session.js';
 import {Action} from '../../ui/action.js';
 import {Seconds} from '../../ui/form.js';
 import {Card, Loaded, Pager, Table} from '../../ui/layout.js';
-import {Countdown, KeyLink} from '../../ui/value.js';
+import {Countdown, KeyLink, leaseLink} from '../../ui/value.js';
 
 const PAGE_SIZE = 50;
 
 const pathOf = id => `/leases/${encodeURIComponent(id)}`;
-
-export const leaseLink = id => html`<a href=${link('locks', {lease: id})}>${id}</a>`;
 
 export const Revoke = ({id}) => html`
   <${Action} label="Revoke" title="Revoke lease ${id}?" danger done="Lease revoked"
@@ -47,12 +45,13 @@ function PagedTable({rows, ...table}) {
     <${Pager} pages=${{number, previous: turn(number - 1), next: turn(number + 1)}} />`;
 }
 
-export function Leases() {
+export function Leases({state}) {
   const {may, maySomewhere} = useSession();
-  const state = useCall(get('/leases'), POLL_MS);
   const allows = permission => may(permission, '');
   const columns = {
     Lease: lease => leaseLink(lease.id),
+    Keys: allows('read') && (lease => lease.key_count),
+    'First key': allows('read') && (({first_key: key}) => key && html`<${KeyLink} of=${key} />`),
     'Time to live': lease => duration(lease.granted_ttl),
     'Time left': lease => html`<${Countdown} of=${lease} />`,
     Actions: ['write', 'delete'].some(allows) && (lease => actionsOf(lease.id, allows)),

@@ -2,7 +2,7 @@
 import {fields, pretty, raw, rawOrString, stringify} from '../../lib/json.js';
 import {html, useState} from '../../lib/preact.js';
 import {useSession} from '../../session.js';
-import {Field, Form, Rows, Select, Switch, valuesOf} from '../../ui/form.js';
+import {Field, Form, IncludeRaw, Rows, Select, Switch, valuesOf} from '../../ui/form.js';
 import {Card, Failure, Page} from '../../ui/layout.js';
 import {OPERATORS} from './plan.js';
 import {Results} from './results.js';
@@ -14,10 +14,11 @@ function fromForm(values) {
     const pointer = field.replace(/^(?=[^/])/, '/');
     return {field: pointer, op, value: op === 'exists' ? undefined : rawOrString(text)};
   });
+  const where = predicates.length > 1 ? {[values.junction]: predicates} : predicates[0];
   return stringify({
     prefix: values.prefix || undefined,
     pattern: values.pattern || undefined,
-    where: predicates.length > 1 ? {[values.junction]: predicates} : predicates[0],
+    where: where && values.raw ? {include_raw: where} : where,
   });
 }
 
@@ -63,6 +64,7 @@ export default function Query() {
               options=${{and: 'all conditions', or: 'any condition'}} />
           </div>
           <${Rows} noun="condition" view=${condition} />
+          <${IncludeRaw} />
         </div>
         ${json && editor}
         <${Failure} error=${error} />

@@ -31,3 +31,12 @@ export function describe({index, predicate, range}, query) {
     ? `Uses the index ${index} to find entries where ${inWords(predicate)}, among ${keys}.`
     : `Scans ${keys}${query.where ? ' and tests each value; no index applies' : ''}.`;
 }
+
+/** Says which operands are not text, though they may have been meant as text. */
+export function literals({include_raw, and, or, not, value = ''}) {
+  const inner = include_raw ?? and ?? or ?? not;
+  if (inner) return [inner].flat().flatMap(literals);
+  if (!/^[\w-]/.test(value)) return [];
+  const kind = /\d/.test(value) ? 'a number' : 'a JSON literal';
+  return [`${value} was read as ${kind}; write "${value}" for text.`];
+}

@@ -1,16 +1,17 @@
 // The plan and the matches of a query, with export and deletion.
 import {call, post} from '../../api/http.js';
+import {inline, jsonOf} from '../../lib/bytes.js';
 import {download, tabulate, toCsv, toJsonLines} from '../../lib/export.js';
 import {count, shorten} from '../../lib/format.js';
 import {useCall, usePages} from '../../lib/hooks.js';
-import {stringify} from '../../lib/json.js';
+import {parse, stringify} from '../../lib/json.js';
 import {html} from '../../lib/preact.js';
 import {useSession} from '../../session.js';
 import {Action, Curl} from '../../ui/action.js';
 import {Select, TypeToConfirm} from '../../ui/form.js';
 import {Card, Loaded, Notice, Pager, Table} from '../../ui/layout.js';
 import {KeyLink} from '../../ui/value.js';
-import {describe} from './plan.js';
+import {describe, literals} from './plan.js';
 
 const PAGE_SIZE = 50;
 
@@ -24,6 +25,8 @@ export function Results({query}) {
   const pages = usePages(cursor =>
     post('/query', {limit: PAGE_SIZE, ...query, ...(cursor && {cursor, offset: undefined})}),
   );
+  const where = plan && query.where && parse(query.where.text);
+  const skipsRaw = where && !where.include_raw && (total === 0 || !plan.index);
   const title = total === undefined ? 'Results' : count(total, 'match', 'matches');
   const actions = total > 0 && [
     html`<${Export} query=${query} />`,
@@ -33,17 +36,31 @@ export function Results({query}) {
   return html`
     <${Card} title=${title} actions=${actions}>
       ${plan && html`<${Notice}>${describe(plan, query)}<//>`}
+      ${skipsRaw && html`<${Skipped} query=${query} />`}
       <${Loaded} state=${pages} view=${table} />
+      ${where && total === 0 && literals(where).map(text => html`<small>${text}</small>`)}
       <${Pager} pages=${pages} />
       <${Curl} request=${pages.request} />
     <//>`;
 }
 
+/** Looks for a raw value in the first page that the query would have if it included them. */
+function Skipped({query}) {
+  const wider = {...query, where: {include_raw: query.where}, keys_only: false, limit: PAGE_SIZE};
+  const skipped = useCall(post('/query', wider)).data?.entries.find(entry => entry.encoding);
+  if (!skipped) return null;
+  return html`
+    <${Notice} tone="warn">
+      Raw values that match as JSON were skipped, such as that of <${KeyLink} of=${skipped} />.
+      etcd's clients write only raw values. Include them in the form, or with include_raw in JSON.
+    <//>`;
+}
+
 function table({entries}) {
-  const {columns, rows} = tabulate(entries);
+  const {columns, rows} = tabulate(entries.map(it => ({...it, value: jsonOf(it) ?? it.value})));
   const cell = name => (entry, at) => {
     const text = rows[at].get(name);
-    return text && html`<code>${entry.encoding ? '(raw bytes)' : shorten(text)}</code>`;
+    return text && html`<code>${shorten(name === 'value' ? inline(entry) : text)}</code>`;
   };
   const all = {
     Key: entry => html`<${KeyLink} of=${entry} />`,
