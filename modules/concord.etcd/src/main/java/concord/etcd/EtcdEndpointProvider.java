@@ -3,11 +3,15 @@ package concord.etcd;
 import concord.core.Concord;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.auth.Access;
+import concord.core.face.AccessFace;
+import concord.core.request.ProtocolRequest;
 import concord.core.spi.EndpointProvider;
+import concord.web.EtcdProvider;
 import java.util.List;
 
-/// Provides the server for etcd's clients and its settings.
-public final class EtcdEndpointProvider implements EndpointProvider {
+/// Provides the server for etcd's clients, its settings and the list of its users.
+public final class EtcdEndpointProvider implements EndpointProvider, EtcdProvider {
 
     /// For the service loader.
     public EtcdEndpointProvider() {}
@@ -26,6 +30,17 @@ public final class EtcdEndpointProvider implements EndpointProvider {
     public Endpoint start(Settings settings, Concord concord) {
         // A launcher need not ask isEnabled first.
         return isEnabled(settings) ? EtcdEndpoint.start(settings, concord) : new Disabled();
+    }
+
+    @Override
+    public List<Account> users(Access caller) {
+        AccessFace face = (AccessFace) caller;
+        var read = new ProtocolRequest.GetAttribute(Accounts.ATTRIBUTE);
+        var accounts = new Accounts.Table(face.handler().handle(read, face.context()));
+        return accounts.stored.getUsersMap().keySet().stream()
+                .sorted()
+                .map(name -> new Account(name, accounts.storedUser(name).getRolesList()))
+                .toList();
     }
 
     private record Disabled() implements Endpoint {

@@ -156,6 +156,7 @@ final class ImportedRows implements ImportSource {
         isShort =
                 count < rows.getSchema().size()
                         && !cells.values().stream().allMatch(String::isBlank);
+        CsvCells.textToBase64(cells);
         return cells;
     }
 
