@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -39,6 +41,7 @@ public final class ReloadingFiles {
     private record Kept(Loaded newest, Optional<Loaded> before) {}
 
     private final TlsFiles files;
+    private final Predicate<X509Certificate> allowedNames;
     private final Surroundings surroundings;
     private final System.Logger log;
     private final ReentrantLock looking = new ReentrantLock();
@@ -53,7 +56,19 @@ public final class ReloadingFiles {
     ///
     /// @throws ConcordException.OpenFailed if the files are unusable
     public ReloadingFiles(TlsFiles files, Surroundings surroundings, System.Logger log) {
+        this(files, any -> true, surroundings, log);
+    }
+
+    /// Reads the files of an endpoint that admits only some of its CAs' certificates.
+    ///
+    /// @param allowedNames see [TlsOptions#allowedNames]
+    public ReloadingFiles(
+            TlsFiles files,
+            Predicate<X509Certificate> allowedNames,
+            Surroundings surroundings,
+            System.Logger log) {
         this.files = files;
+        this.allowedNames = allowedNames;
         this.surroundings = surroundings;
         this.log = log;
         this.stamps = stamps(files); // before reading, so a concurrent change is detected
@@ -64,12 +79,17 @@ public final class ReloadingFiles {
 
     /// Returns a key manager that presents the certificate current at the start of each handshake.
     public X509ExtendedKeyManager keyManager() {
-        return new ReloadingKeyManager(this);
+        return keyManager(this);
+    }
+
+    /// Returns a key manager that presents another certificate when it is the client.
+    public X509ExtendedKeyManager keyManager(ReloadingFiles asClient) {
+        return new ReloadingKeyManager(this, asClient);
     }
 
     /// Returns a trust manager that uses the CAs current at the start of each handshake.
     public X509ExtendedTrustManager trustManager() {
-        return new ReloadingTrustManager(this);
+        return new ReloadingTrustManager(this, allowedNames);
     }
 
     /// Returns a context with both managers, which resumes no session from before a reload.

@@ -16,16 +16,23 @@ import org.jspecify.annotations.Nullable;
 /// certificate to offer.
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
-    private static final String PREFIX = "files-";
+    private static final String SERVER = "server-";
+    private static final String CLIENT = "client-";
 
-    private final ReloadingFiles files;
+    private final ReloadingFiles asServer;
+    private final ReloadingFiles asClient;
 
-    ReloadingKeyManager(ReloadingFiles files) {
-        this.files = files;
+    ReloadingKeyManager(ReloadingFiles asServer, ReloadingFiles asClient) {
+        this.asServer = asServer;
+        this.asClient = asClient;
     }
 
-    private @Nullable String alias(@Nullable String... keyTypes) {
-        ReloadingFiles.Loaded now = files.current();
+    private ReloadingFiles files(String role) {
+        return role.equals(SERVER) ? asServer : asClient;
+    }
+
+    private @Nullable String alias(String role, @Nullable String... keyTypes) {
+        ReloadingFiles.Loaded now = files(role).current();
         if (now.material().key().isEmpty()) {
             return null;
         }
@@ -34,15 +41,17 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
             // EC_EC and EC_RSA are both EC keys; the suffix is the CA's algorithm
             if (keyType != null
                     && (keyType.equals(algorithm) || keyType.startsWith(algorithm + "_"))) {
-                return PREFIX + now.generation();
+                return role + now.generation();
             }
         }
         return null;
     }
 
     private Optional<TlsMaterial> find(String alias) {
-        return alias.startsWith(PREFIX)
-                ? files.find(Long.parseLong(alias.substring(PREFIX.length())))
+        String role = alias.startsWith(SERVER) ? SERVER : CLIENT;
+        return alias.startsWith(role)
+                ? files(role)
+                        .find(Long.parseLong(alias.substring(role.length())))
                         .map(ReloadingFiles.Loaded::material)
                 : Optional.empty();
     }
@@ -60,39 +69,39 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return alias(keyTypes);
+        return alias(CLIENT, keyTypes);
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return alias(keyTypes);
+        return alias(CLIENT, keyTypes);
     }
 
     @Override
     public @Nullable String chooseServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return alias(keyType);
+        return alias(SERVER, keyType);
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return alias(keyType);
+        return alias(SERVER, keyType);
     }
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return aliases(keyType);
+        return aliases(CLIENT, keyType);
     }
 
     @Override
     public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        return aliases(keyType);
+        return aliases(SERVER, keyType);
     }
 
-    private String @Nullable [] aliases(String keyType) {
-        @Nullable String alias = alias(keyType);
+    private String @Nullable [] aliases(String role, String keyType) {
+        @Nullable String alias = alias(role, keyType);
         return alias == null ? null : new String[] {alias};
     }
 }

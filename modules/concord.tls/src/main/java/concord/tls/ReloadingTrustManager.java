@@ -3,6 +3,7 @@ package concord.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -11,9 +12,20 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
     private final ReloadingFiles files;
+    private final Predicate<X509Certificate> allowedNames;
 
-    ReloadingTrustManager(ReloadingFiles files) {
+    ReloadingTrustManager(ReloadingFiles files, Predicate<X509Certificate> allowedNames) {
         this.files = files;
+        this.allowedNames = allowedNames;
+    }
+
+    private X509ExtendedTrustManager trustFor(X509Certificate[] chain) throws CertificateException {
+        if (!allowedNames.test(chain[0])) {
+            throw new CertificateException(
+                    "this port's allowed-cn or allowed-hosts excludes "
+                            + TlsMaterial.name(chain[0]));
+        }
+        return now();
     }
 
     private X509ExtendedTrustManager now() {
@@ -23,14 +35,14 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        now().checkClientTrusted(chain, authType, socket);
+        trustFor(chain).checkClientTrusted(chain, authType, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         try {
-            now().checkClientTrusted(chain, authType, engine);
+            trustFor(chain).checkClientTrusted(chain, authType, engine);
         } catch (CertificateException e) {
             // The JDK chooses its alert by the cause, and names no subject.
             throw new CertificateException(
@@ -56,25 +68,25 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType)
             throws CertificateException {
-        now().checkClientTrusted(chain, authType);
+        trustFor(chain).checkClientTrusted(chain, authType);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        now().checkServerTrusted(chain, authType, socket);
+        trustFor(chain).checkServerTrusted(chain, authType, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        now().checkServerTrusted(chain, authType, engine);
+        trustFor(chain).checkServerTrusted(chain, authType, engine);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)
             throws CertificateException {
-        now().checkServerTrusted(chain, authType);
+        trustFor(chain).checkServerTrusted(chain, authType);
     }
 
     @Override

@@ -1,23 +1,14 @@
 package concord.tls;
 
 import concord.core.ConcordException;
-import java.net.InetAddress;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Inspects the TLS files of an endpoint before they are used.
 public final class TlsInspection {
-
-    private static final int DNS_NAME = 2;
-    private static final int ADDRESS = 7;
 
     private final TlsMaterial material;
 
@@ -61,39 +52,11 @@ public final class TlsInspection {
 
     /// Returns the host names and IP addresses in the certificate.
     public List<String> hosts() {
-        return Stream.concat(named(DNS_NAME).stream(), named(ADDRESS).stream()).toList();
+        return new CertificateNames(certificate()).hosts();
     }
 
     /// Returns whether the certificate is valid for a host name or IP address.
     public boolean covers(String host) {
-        Optional<InetAddress> address = IpLiteral.parse(host);
-        if (address.isPresent()) {
-            return named(ADDRESS).stream().anyMatch(each -> IpLiteral.parse(each).equals(address));
-        }
-        String name = host.toLowerCase(Locale.ROOT);
-        String anyBeside = name.replaceFirst("^[^.]+", "*");
-        return named(DNS_NAME).stream()
-                .map(each -> each.toLowerCase(Locale.ROOT))
-                .anyMatch(each -> each.equals(name) || each.equals(anyBeside));
-    }
-
-    private List<String> named(int kind) {
-        List<String> named = new ArrayList<>();
-        try {
-            Collection<List<?>> all = certificate().getSubjectAlternativeNames();
-            if (all != null) {
-                for (List<?> each : all) {
-                    if (each.getFirst().equals(kind)) {
-                        named.add(String.valueOf(each.get(1)));
-                    }
-                }
-            }
-            return named;
-        } catch (CertificateParsingException e) {
-            throw new ConcordException.OpenFailed(
-                    material.files().certificate().orElseThrow()
-                            + " has malformed subject alternative names",
-                    e);
-        }
+        return new CertificateNames(certificate()).covers(host);
     }
 }

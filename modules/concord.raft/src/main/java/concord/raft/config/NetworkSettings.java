@@ -225,10 +225,15 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     public @Nullable GrpcTlsConfig tls(Surroundings surroundings) {
         Optional<TlsFiles> files = files(settings);
         if (files.isPresent()) {
-            return MutualTls.open(files.get(), surroundings).forGrpc();
+            return MutualTls.open(files.get(), settings, surroundings, LOG).forGrpc();
         }
-        List<String> secrets = secrets(settings);
-        return settings.get(ClusterSettings.AUTOPILOT) && !secrets.isEmpty()
+        List<String> secrets =
+                settings.get(ClusterSettings.AUTOPILOT) ? secrets(settings) : List.of();
+        if (secrets.isEmpty() && settings.get(MutualTls.OPTIONS.selfSigned())) {
+            secrets = List.of("known to everyone"); // encrypts, but keeps nobody out
+        }
+        MutualTls.OPTIONS.requireEnforced(settings, !secrets.isEmpty(), false);
+        return !secrets.isEmpty()
                 ? SecretTls.forGrpc(
                         new SharedSecret(settings.get(Settings.CLUSTER_NAME), secrets), LOG)
                 : null;

@@ -2,9 +2,12 @@ package concord.raft.config;
 
 import concord.core.ClusterSettings;
 import concord.core.Setting;
+import concord.raft.tls.MemberFiles;
+import concord.raft.tls.MutualTls;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The settings of the engine: its own, and those of [ClusterSettings].
 public final class RaftSettings {
@@ -49,7 +52,7 @@ public final class RaftSettings {
                     "How often the members compare hashes of their state at the same"
                             + " log index; 0s disables the check.");
 
-    public static final List<Setting<?>> ALL =
+    private static final List<Setting<?>> SINGLE =
             List.of(
                     SNAPSHOT_LOG_BYTES,
                     DISK_RESERVE,
@@ -74,7 +77,13 @@ public final class RaftSettings {
                     ClusterSettings.ELECTION_TIMEOUT,
                     ClusterSettings.TLS_CERT,
                     ClusterSettings.TLS_KEY,
-                    ClusterSettings.TLS_CA);
+                    ClusterSettings.TLS_CA,
+                    MemberFiles.CLIENT_CERT,
+                    MemberFiles.CLIENT_KEY,
+                    MutualTls.OPTIONS.selfSigned());
+
+    public static final List<Setting<?>> ALL =
+            Stream.concat(SINGLE.stream(), MutualTls.OPTIONS.restrictions().stream()).toList();
 
     private RaftSettings() {}
 }

@@ -1,6 +1,8 @@
 package concord.raft.tls;
 
 import concord.core.ConcordException;
+import concord.core.Setting;
+import concord.core.Settings;
 import concord.tls.TlsFile;
 import concord.tls.TlsFiles;
 import java.nio.file.Path;
@@ -13,8 +15,19 @@ import java.util.stream.Stream;
 ///
 /// A certificate's subject alternative names must include every host and address at which others
 /// reach this member. If it restricts its usage, it must allow both server and client
-/// authentication.
+/// authentication, unless [#CLIENT_CERT] is set.
 public final class MemberFiles {
+
+    /// `raft.tls.client-cert`: the certificate for outgoing connections.
+    public static final Setting<Path> CLIENT_CERT =
+            Setting.optionalPath(
+                    "raft.tls.client-cert",
+                    "Replaces raft.tls.cert on the connections that this member opens (PEM).");
+
+    /// `raft.tls.client-key`: its key.
+    public static final Setting<Path> CLIENT_KEY =
+            Setting.optionalPath(
+                    "raft.tls.client-key", "Private key of raft.tls.client-cert (PEM).");
 
     private MemberFiles() {}
 
@@ -42,5 +55,23 @@ public final class MemberFiles {
                                     + " not set, but other raft.tls.* settings are; set all"
                                     + " three for TLS between members, or none");
         };
+    }
+
+    /// The files for outgoing connections, if they differ from the member's own.
+    static Optional<TlsFiles> asClient(Settings settings, TlsFiles own) {
+        List<TlsFile> pair =
+                Stream.of(CLIENT_CERT, CLIENT_KEY)
+                        .map(it -> new TlsFile(it.name(), settings.get(it)))
+                        .filter(file -> !file.path().toString().isEmpty())
+                        .toList();
+        if (pair.size() == 1) {
+            throw new ConcordException.InvalidRequest(
+                    "only one of %s and %s is set; set both, or neither"
+                            .formatted(CLIENT_CERT, CLIENT_KEY));
+        }
+        return pair.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new TlsFiles(own.name(), pair.get(0), pair.get(1), own.authority(), false));
     }
 }

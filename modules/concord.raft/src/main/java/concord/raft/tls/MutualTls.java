@@ -1,9 +1,14 @@
 package concord.raft.tls;
 
 import concord.core.ConcordException;
+import concord.core.Settings;
 import concord.core.spi.Surroundings;
 import concord.tls.ReloadingFiles;
 import concord.tls.TlsFiles;
+import concord.tls.TlsOptions;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -17,11 +22,16 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 /// and the new one for a while.
 public final class MutualTls {
 
+    /// The options of the Raft port.
+    public static final TlsOptions OPTIONS = new TlsOptions("raft.tls");
+
+    private final Settings settings;
     private final X509ExtendedKeyManager keyManager;
     private final X509ExtendedTrustManager trustManager;
 
-    private MutualTls(ReloadingFiles files) {
-        this.keyManager = files.keyManager();
+    private MutualTls(ReloadingFiles files, ReloadingFiles asClient, Settings settings) {
+        this.settings = settings;
+        this.keyManager = files.keyManager(asClient);
         this.trustManager = files.trustManager();
     }
 
@@ -29,12 +39,21 @@ public final class MutualTls {
     /// certificate.
     ///
     /// @throws ConcordException.OpenFailed if a file is unusable, naming it and the fix
-    public static MutualTls open(TlsFiles files, Surroundings surroundings) {
-        return open(files, surroundings, System.getLogger("concord.raft"));
-    }
-
-    static MutualTls open(TlsFiles files, Surroundings surroundings, System.Logger log) {
-        return new MutualTls(new ReloadingFiles(files, surroundings, log));
+    public static MutualTls open(
+            TlsFiles files, Settings settings, Surroundings surroundings, System.Logger log) {
+        Function<TlsFiles, ReloadingFiles> read =
+                it -> new ReloadingFiles(it, OPTIONS.allowedNames(settings), surroundings, log);
+        Optional<TlsFiles> asClient = MemberFiles.asClient(settings, files);
+        // A certificate that only serves need not be valid for a client.
+        ReloadingFiles own =
+                read.apply(
+                        new TlsFiles(
+                                files.name(),
+                                files.certificate(),
+                                files.key(),
+                                files.authority(),
+                                asClient.isEmpty()));
+        return new MutualTls(own, asClient.map(read).orElse(own), settings);
     }
 
     /// Presents this member's certificate.
@@ -49,12 +68,18 @@ public final class MutualTls {
 
     /// The configuration for Ratis' gRPC, of servers and clients alike.
     public GrpcTlsConfig forGrpc() {
+        String[] suites = OPTIONS.suites(settings);
+        // Netty's OpenSSL looks only for keys that fit a suite of TLS 1.2, even in TLS 1.3.
+        boolean isNative =
+                OpenSsl.isAvailable() && Arrays.equals(suites, OPTIONS.suites(Settings.defaults()));
         return GrpcTlsConfig.newBuilder()
                 .setKeyManager(keyManager)
                 .setTrustManager(trustManager)
                 .setMutualTls(true)
+                .setProtocols(OPTIONS.protocols(settings))
+                .setCipherSuites(suites)
                 // Ratis' server insists on OpenSSL otherwise, which is bundled only for Linux.
-                .setSslProvider(OpenSsl.isAvailable() ? null : SslProvider.JDK)
+                .setSslProvider(isNative ? null : SslProvider.JDK)
                 .build();
     }
 }

@@ -1,11 +1,16 @@
 package concord.raft.tls;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ConcordException;
+import concord.core.Settings;
 import concord.core.spi.Surroundings;
 import concord.raft.RecordedLog;
+import concord.raft.config.NetworkSettings;
 import concord.testkit.ManualClock;
 import concord.testkit.TestSurroundings;
 import concord.tls.KeyedCertificate;
@@ -17,6 +22,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
@@ -70,6 +78,78 @@ class MutualTlsTest {
                 Handshake.meet(Handshake.server(other), Handshake.client(config)));
     }
 
+    private GrpcTlsConfig member(String name, Map<String, String> options) throws IOException {
+        TlsFiles files = OURS.write(directory.resolve(name), OURS.sign(name));
+        return MutualTls.open(files, Settings.parse(options), surroundings, log).forGrpc();
+    }
+
+    private static Handshake.Met meet(GrpcTlsConfig server, GrpcTlsConfig client)
+            throws SSLException {
+        return Handshake.meet(Handshake.server(server), Handshake.client(client));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "allowed-cn, 'n1,n2', n1",
+        "allowed-hosts, localhost, n2",
+        "allowed-hosts, 127.0.0.1, 127.0.0.2",
+        "min-version, 1.2, 1.3",
+        "cipher-suites, TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"
+    })
+    void optionsHoldInBothDirections(String option, String admits, String refuses)
+            throws IOException {
+        MutualTls files = open("n2", OURS, two);
+        GrpcTlsConfig other =
+                GrpcTlsConfig.newBuilder()
+                        .setKeyManager(files.keyManager())
+                        .setTrustManager(files.trustManager())
+                        .setMutualTls(true)
+                        .setProtocols("TLSv1.2")
+                        .setCipherSuites("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")
+                        .build();
+        GrpcTlsConfig wide = member("n1", Map.of("raft.tls." + option, admits));
+        meet(wide, other);
+        meet(other, wide);
+        GrpcTlsConfig narrow = member("n3", Map.of("raft.tls." + option, refuses));
+        assertThrows(SSLException.class, () -> meet(narrow, other));
+        assertThrows(SSLException.class, () -> meet(other, narrow));
+    }
+
+    @Test
+    void suitesForAnotherKindOfKeyLeaveTheNewerVersionUsable() throws IOException {
+        GrpcTlsConfig ec =
+                member(
+                        "n1",
+                        Map.of("raft.tls.cipher-suites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"));
+        meet(ec, ec);
+    }
+
+    @Test
+    void aClientCertificateIsShownOnlyOnOutgoingConnections() throws IOException {
+        OURS.write(directory, two);
+        GrpcTlsConfig both =
+                member(
+                        "n1",
+                        Map.of(
+                                "raft.tls.client-cert",
+                                directory + "/cert.pem",
+                                "raft.tls.client-key",
+                                directory + "/key.pem"));
+        Handshake.Met met = meet(both, both);
+        assertEquals(Authority.serial(two), met.ofClient());
+        assertNotEquals(Authority.serial(two), met.ofServer());
+    }
+
+    @Test
+    void selfSignedMembersMeetButCannotCheckNames() throws IOException {
+        Map<String, String> texts = new HashMap<>(Map.of("raft.tls.self-signed", "true"));
+        Supplier<GrpcTlsConfig> member =
+                () -> requireNonNull(NetworkSettings.of(Settings.parse(texts)).tls(surroundings));
+        meet(member.get(), member.get());
+        texts.put("raft.tls.allowed-cn", "n1");
+        assertThrows(ConcordException.InvalidRequest.class, member::get);
+    }
+
     @Test
     void aClientOfAnotherAuthorityIsRefused() throws IOException {
         MutualTls member = open("n1", OURS, one);
@@ -78,7 +158,8 @@ class MutualTlsTest {
                 strange.authority().orElseThrow().path(),
                 OURS.pem()); // it trusts us, we do not trust it
         SslContext stranger =
-                Handshake.client(MutualTls.open(strange, surroundings, log).forGrpc());
+                Handshake.client(
+                        MutualTls.open(strange, Settings.defaults(), surroundings, log).forGrpc());
         SslContext server = Handshake.server(member.forGrpc());
         assertThrows(SSLException.class, () -> Handshake.meet(server, stranger));
         assertMeets(server);
@@ -88,7 +169,9 @@ class MutualTlsTest {
     void aServerOfAnotherAuthorityIsRefused() throws IOException {
         TlsFiles strange = STRANGE.write(directory.resolve("stranger"), STRANGE.sign("n1"));
         Files.writeString(strange.authority().orElseThrow().path(), OURS.pem());
-        SslContext server = Handshake.server(MutualTls.open(strange, surroundings, log).forGrpc());
+        SslContext server =
+                Handshake.server(
+                        MutualTls.open(strange, Settings.defaults(), surroundings, log).forGrpc());
         SslContext member = Handshake.client(open("n2", OURS, two).forGrpc());
         assertThrows(SSLException.class, () -> Handshake.meet(server, member));
     }
@@ -160,7 +243,8 @@ class MutualTlsTest {
         TlsFiles strange = STRANGE.write(directory.resolve("n2"), STRANGE.sign("n2"));
         Files.writeString(strange.authority().orElseThrow().path(), OURS.pem());
         SslContext stranger =
-                Handshake.client(MutualTls.open(strange, surroundings, log).forGrpc());
+                Handshake.client(
+                        MutualTls.open(strange, Settings.defaults(), surroundings, log).forGrpc());
         assertThrows(SSLException.class, () -> Handshake.meet(server, stranger));
         assertEquals(Authority.serial(one), Handshake.meet(server, member).ofServer());
 
@@ -230,6 +314,6 @@ class MutualTlsTest {
     private MutualTls open(String folder, Authority authority, KeyedCertificate member)
             throws IOException {
         TlsFiles files = authority.write(directory.resolve(folder), member);
-        return MutualTls.open(files, surroundings, log);
+        return MutualTls.open(files, Settings.defaults(), surroundings, log);
     }
 }

@@ -78,7 +78,7 @@ class SecretTlsTest {
         GrpcTlsConfig member = tls(OLD);
         Authority other = new Authority("other");
         var files = other.write(directory, other.sign("n2"));
-        var keys = MutualTls.open(files, Surroundings.REAL, log).keyManager();
+        var keys = MutualTls.open(files, Settings.defaults(), Surroundings.REAL, log).keyManager();
         var trust = member.getTrustManager().getTrustManager();
 
         var refused =
