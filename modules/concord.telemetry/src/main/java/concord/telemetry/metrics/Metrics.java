@@ -19,6 +19,7 @@ import io.prometheus.client.hotspot.StandardExports;
 import io.prometheus.client.hotspot.ThreadExports;
 import io.prometheus.client.hotspot.VersionInfoExports;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,9 +34,11 @@ final class Metrics implements Observer, OperatorPage {
     private final OperationMetrics operations = new OperationMetrics();
     private final RequestMetrics requests = new RequestMetrics();
     private final EventMetrics events = new EventMetrics(InstantSource.system());
+    private final boolean hasEtcdNames;
     private volatile @Nullable Concord member;
 
-    Metrics() {
+    Metrics(boolean hasEtcdNames) {
+        this.hasEtcdNames = hasEtcdNames;
         new StandardExports().register(registry);
         new MemoryPoolsExports().register(registry);
         new BufferPoolsExports().register(registry);
@@ -60,6 +63,12 @@ final class Metrics implements Observer, OperatorPage {
                 all.add(backupInterval(of.settings()));
             } else {
                 all.addAll(MemberMetrics.opening());
+            }
+            if (hasEtcdNames) {
+                boolean hasLeader = of != null && of.status().leader().isPresent();
+                all.addAll(EtcdMetrics.aliases(all));
+                all.addAll(EtcdMetrics.server(hasLeader, operations.failedWrites()));
+                all.addAll(EtcdMetrics.calls(requests.calls()));
             }
             return all;
         }
@@ -107,6 +116,8 @@ final class Metrics implements Observer, OperatorPage {
 
     @Override
     public void write(Writer writer, String mediaType) throws IOException {
-        TextFormat.writeFormat(mediaType, writer, registry.metricFamilySamples());
+        var page = new StringWriter();
+        TextFormat.writeFormat(mediaType, page, registry.metricFamilySamples());
+        writer.write(EtcdMetrics.withWholeNumbers(page.toString()));
     }
 }

@@ -83,9 +83,11 @@ final class MetricsPage implements AutoCloseable {
                 exchange.sendResponseHeaders(NOT_FOUND, NO_BODY);
                 return;
             }
-            boolean head = exchange.getRequestMethod().equals("HEAD");
-            if (!head && !exchange.getRequestMethod().equals("GET")) {
-                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+            String method = exchange.getRequestMethod();
+            boolean head = method.equals("HEAD") || (isProbe && method.equals("OPTIONS"));
+            if (!head && !method.equals("GET")) {
+                exchange.getResponseHeaders()
+                        .set("Allow", isProbe ? "GET, HEAD, OPTIONS" : "GET, HEAD");
                 exchange.sendResponseHeaders(METHOD_NOT_ALLOWED, NO_BODY);
                 return;
             }

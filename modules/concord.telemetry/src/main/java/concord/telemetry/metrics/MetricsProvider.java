@@ -47,18 +47,28 @@ public final class MetricsProvider implements ObserverProvider {
                             + " serves it on http.port, with that port's TLS and, if auth.enabled"
                             + " is on, token authentication.");
 
+    /// `metrics.etcd-names`: whether [EtcdMetrics] are served.
+    static final Setting<Boolean> ETCD_NAMES =
+            Setting.flag(
+                    "metrics.etcd-names",
+                    false,
+                    "Whether metrics also appear under etcd's names, for its alerts and dashboards.");
+
     /// Called by the service loader.
     public MetricsProvider() {}
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(ENABLED, HOST, PORT);
+        return List.of(ENABLED, HOST, PORT, ETCD_NAMES);
     }
 
     @Override
     public Observer open(Settings settings) {
         return settings.get(ENABLED)
-                ? new ServedMetrics(settings.get(HOST), settings.get(PORT), new Metrics())
+                ? new ServedMetrics(
+                        settings.get(HOST),
+                        settings.get(PORT),
+                        new Metrics(settings.get(ETCD_NAMES)))
                 : event -> {};
     }
 

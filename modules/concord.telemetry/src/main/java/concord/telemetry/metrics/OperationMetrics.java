@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /// Counts and times operations. An embedded single-key read takes about 100 ns, and two clock reads
 /// would add a third to that, so each thread times only one in [#SAMPLED]. Remote reads and quorum
@@ -160,6 +161,18 @@ final class OperationMetrics implements OperationObserver {
         if (end.failure().equals(Optional.of(ErrorCode.OVERLOADED))) {
             slowed.increment();
         }
+    }
+
+    /// The writes that failed because the cluster did not commit them in time.
+    long failedWrites() {
+        return Stream.of(series)
+                .filter(it -> it.kind.nature() == OperationKind.Nature.WRITE)
+                .flatMap(it -> it.failures.entrySet().stream())
+                .filter(it ->
+                        it.getKey() == ErrorCode.TIMEOUT
+                                || it.getKey() == ErrorCode.CLUSTER_UNAVAILABLE)
+                .mapToLong(it -> it.getValue().count.sum())
+                .sum();
     }
 
     List<MetricFamilySamples> collect() {

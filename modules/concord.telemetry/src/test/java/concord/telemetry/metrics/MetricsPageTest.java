@@ -30,7 +30,7 @@ class MetricsPageTest {
     private static final Settings SILENT =
             Settings.builder().set(MetricsProvider.ENABLED, false).build();
 
-    private final Metrics metrics = new Metrics();
+    private final Metrics metrics = new Metrics(false);
 
     private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {

@@ -42,7 +42,7 @@ class MetricsTest {
     private static final String SLOWED = "concord_auth_failures_total{reason=\"slowed\",}";
     private static final InetSocketAddress CLIENT = new InetSocketAddress("192.0.2.1", 9);
 
-    private final Metrics metrics = new Metrics();
+    private final Metrics metrics = new Metrics(false);
     private final Concord concord =
             Concord.inMemory(
                     Settings.builder()
@@ -200,7 +200,7 @@ class MetricsTest {
     /// A member may wait for its peers indefinitely, and alerts must see that.
     @Test
     void aMemberThatIsNotOpenYetIsNotReadyAndDoesNotLead() throws Exception {
-        String page = scrape(new Metrics());
+        String page = scrape(new Metrics(false));
         assertTrue(page.contains("\nconcord_ready 0.0\n"), page);
         assertTrue(page.contains("\nconcord_raft_is_leader 0.0\n"), page);
     }
@@ -285,7 +285,7 @@ class MetricsTest {
                         .set(Settings.BACKUP_DIR, directory)
                         .set(Settings.BACKUP_INTERVAL, Duration.ofDays(1))
                         .build();
-        Metrics daily = new Metrics();
+        Metrics daily = new Metrics(false);
         try (Concord _ = Concord.inMemory(settings, List.of(daily), new Surroundings() {})) {
             assertTrue(scrape(daily).contains("\nconcord_backup_interval_seconds 86400.0\n"));
         }
