@@ -3,10 +3,14 @@ package concord.etcd;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.spi.ConsoleProvider;
 import concord.core.spi.EndpointProvider.Endpoint;
 import concord.web.HttpEndpoint;
-import concord.web.ListenAddress;
+import concord.web.OperatorRoutes;
 import concord.web.grpc.wire.Method;
+import concord.web.http.Answer;
+import concord.web.http.Authenticator;
+import concord.web.http.Failure;
 import concord.web.http.Route;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -18,6 +22,7 @@ import java.util.stream.Stream;
 /// The etcd port: all services, on one listener for each address.
 final class EtcdEndpoint implements Endpoint {
 
+    private static final String METRICS = "/metrics";
     private static final Pattern ANY_HOST = Pattern.compile("//(0\\.0\\.0\\.0|\\[::]):");
 
     private final Announcer announcer;
@@ -30,22 +35,29 @@ final class EtcdEndpoint implements Endpoint {
     static EtcdEndpoint start(Settings settings, Concord concord) {
         Node node = new Node(concord);
         Announcer announcer = new Announcer(node);
-        List<Rpc> rpcs = rpcs(settings, node, announcer);
+        SpaceAlarm alarm = new SpaceAlarm(concord, settings.get(EtcdSettings.REQUEST_MAX_BYTES));
+        List<Rpc> rpcs = rpcs(settings, node, announcer, alarm);
+        Probes probes = new Probes(node, announcer, alarm);
         List<Route> routes =
-                Stream.concat(Gateway.routes(rpcs, settings), new Probes(node, announcer).routes())
+                Stream.of(Gateway.routes(rpcs, settings), probes.routes(), pages(concord))
+                        .flatMap(it -> it)
                         .toList();
+        List<Route> monitoring =
+                Stream.concat(probes.routes(), new OperatorRoutes(concord).open(METRICS)).toList();
         List<Method<?, ?>> methods = rpcs.stream().<Method<?, ?>>map(Rpc::method).toList();
         var endpoint = new EtcdEndpoint(announcer);
         try {
-            for (String host : EtcdSettings.list(settings, EtcdSettings.HOST)) {
-                var address =
-                        new ListenAddress(
-                                "etcd", host, settings.get(EtcdSettings.PORT).orElseThrow());
+            for (Listener it : Listener.forClients(settings)) {
                 endpoint.listeners.add(
                         HttpEndpoint.start(
-                                settings, concord, address, EtcdSettings.TLS, routes, methods));
+                                settings, concord, it.address(), it.tls(), routes, methods));
             }
             announcer.start(endpoint.clientUrls(settings));
+            for (Listener it : Listener.of(settings, EtcdSettings.METRICS_URLS)) {
+                endpoint.listeners.add(
+                        HttpEndpoint.start(
+                                settings, concord, it.address(), it.tls(), monitoring, List.of()));
+            }
             return endpoint;
         } catch (RuntimeException e) {
             endpoint.close();
@@ -53,17 +65,43 @@ final class EtcdEndpoint implements Endpoint {
         }
     }
 
-    private static List<Rpc> rpcs(Settings settings, Node node, Announcer announcer) {
+    /// As in etcd, `auth enable` leaves the metrics open: of two routes for a path, the first wins.
+    private static Stream<Route> pages(Concord concord) {
+        var pages = new OperatorRoutes(concord);
+        return Stream.of(
+                        pages.open(METRICS)
+                                .filter(it -> !concord.settings().get(Settings.AUTH_ENABLED)),
+                        pages.routes().stream()
+                                .map(it -> it.behind(Authenticator.byToken(concord))),
+                        Stream.of(
+                                Route.page(ConsoleProvider.PATH + "{rest...}", it -> noConsole())))
+                .flatMap(it -> it);
+    }
+
+    private static Answer noConsole() {
+        throw Failure.notFound(
+                        "this is the etcd port; the console is on Concord's own port, which"
+                                + " CONCORD_HTTP_PORT=4000 opens for 'concord etcd'")
+                .exception();
+    }
+
+    private static List<Rpc> rpcs(
+            Settings settings, Node node, Announcer announcer, SpaceAlarm alarm) {
         Accounts accounts = new Accounts(node);
         Logins logins = new Logins(node, accounts, settings);
         Compaction compaction = new Compaction(node);
         RpcTable table =
-                new RpcTable(node, announcer, logins, settings.get(EtcdSettings.REQUEST_MAX_BYTES));
+                new RpcTable(
+                        node,
+                        announcer,
+                        logins,
+                        alarm,
+                        settings.get(EtcdSettings.REQUEST_MAX_BYTES));
         new KvService(node, compaction, settings.get(EtcdSettings.MAX_TXN_OPS)).addTo(table);
         new WatchService(node, settings.get(EtcdSettings.PROGRESS_INTERVAL)).addTo(table);
-        new LeaseService(node).addTo(table);
+        new LeaseService(node, settings.get(EtcdSettings.LEASE_MIN_TTL)).addTo(table);
         new ClusterService(node, announcer).addTo(table);
-        new MaintenanceService(node, compaction).addTo(table);
+        new MaintenanceService(node, compaction, alarm).addTo(table);
         new ElectionService(node).addTo(table);
         new AuthService(node, accounts, logins).addTo(table);
         return table.rpcs();

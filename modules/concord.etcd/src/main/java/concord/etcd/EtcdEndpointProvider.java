@@ -23,7 +23,8 @@ public final class EtcdEndpointProvider implements EndpointProvider, EtcdProvide
 
     @Override
     public boolean isEnabled(Settings settings) {
-        return settings.get(EtcdSettings.PORT).isPresent();
+        return settings.get(EtcdSettings.PORT).isPresent()
+                || !settings.get(EtcdSettings.URLS).isEmpty();
     }
 
     @Override

@@ -105,7 +105,8 @@ enum EtcdError {
         return error == null ? e : error.exception();
     }
 
-    private static boolean isFull(String message) {
+    /// Whether a message says that the store or the disk is full.
+    static boolean isFull(String message) {
         return message.startsWith("the store is full") || message.contains("limits.disk-reserve");
     }
 }

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 /// The settings of the etcd port.
 final class EtcdSettings {
 
+    /// The URL of a listener.
+    static final Pattern URL = Pattern.compile("(https?)://\\[?([\\w.:%-]+)]?:(\\d{1,5})");
+
     static final Setting<OptionalInt> PORT =
             Setting.numberOr(
                     "off",
@@ -28,6 +31,17 @@ final class EtcdSettings {
                     Pattern.compile("[\\w.:%-]+( *, *[\\w.:%-]+)*"),
                     "names or IP addresses of this machine, separated by commas",
                     "The addresses that etcd.port listens on; 0.0.0.0 is all of them.");
+
+    static final Setting<String> URLS =
+            urls(
+                    "etcd.urls",
+                    "Replaces etcd.host and etcd.port, for listeners that differ in scheme or port.");
+
+    static final Setting<String> METRICS_URLS =
+            urls(
+                    "etcd.metrics-urls",
+                    "Further listeners with only etcd's probes and, if metrics.port is http,"
+                            + " /metrics. They need no token.");
 
     static final Setting<String> ADVERTISE =
             Setting.text(
@@ -62,6 +76,14 @@ final class EtcdSettings {
                     Duration.ofDays(1),
                     "How often an idle etcd watch with progress_notify reports its revision.");
 
+    static final Setting<Duration> LEASE_MIN_TTL =
+            Setting.duration(
+                    "etcd.lease-min-ttl",
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1),
+                    Duration.ofHours(1),
+                    "The TTL, rounded up to seconds, of an etcd lease that asks for less.");
+
     static final Setting<Duration> TOKEN_TTL =
             Setting.duration(
                     "etcd.token-ttl",
@@ -89,17 +111,30 @@ final class EtcdSettings {
                             Stream.of(
                                     PORT,
                                     HOST,
+                                    URLS,
+                                    METRICS_URLS,
                                     ADVERTISE,
                                     MAX_TXN_OPS,
                                     REQUEST_MAX_BYTES,
                                     PROGRESS_INTERVAL,
+                                    LEASE_MIN_TTL,
                                     TOKEN_TTL,
                                     CERTIFICATE_LOGIN,
-                                    ANONYMOUS_CALLS),
+                                    ANONYMOUS_CALLS,
+                                    TLS.selfSigned()),
                             TLS.settings().stream())
                     .toList();
 
     private EtcdSettings() {}
+
+    private static Setting<String> urls(String name, String description) {
+        return Setting.text(
+                name,
+                "",
+                Pattern.compile("(" + URL + "( *, *" + URL + ")*)?"),
+                "URLs such as http://127.0.0.1:2379, separated by commas",
+                description);
+    }
 
     /// Splits a setting at its commas.
     static List<String> list(Settings settings, Setting<String> setting) {

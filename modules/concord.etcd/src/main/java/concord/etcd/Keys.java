@@ -42,6 +42,10 @@ final class Keys {
 
     /// The keys from `key` up to `end`, or only `key` if `end` is empty.
     static Range range(ByteString key, ByteString end) {
+        if (end.isEmpty() && key.size() > Key.MAX_BYTES) {
+            Key near = key(key.substring(0, Key.MAX_BYTES));
+            return Range.between(near, near); // empty, and within the caller's permissions
+        }
         if (end.isEmpty()) {
             Key only = key(key);
             return Range.closed(only, only);

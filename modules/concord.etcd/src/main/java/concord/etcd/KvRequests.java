@@ -48,7 +48,7 @@ final class KvRequests {
     }
 
     static Operation delete(DeleteRangeRequest delete) {
-        return delete.getRangeEnd().isEmpty()
+        return delete.getRangeEnd().isEmpty() && delete.getKey().size() <= Key.MAX_BYTES
                 ? new Delete(Keys.key(delete.getKey()), Condition.ALWAYS, delete.getPrevKv())
                 : new DeleteRange(
                         Keys.range(delete.getKey(), delete.getRangeEnd()), delete.getPrevKv());

@@ -27,6 +27,7 @@ import concord.etcd.pb.TxnResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Keys and transactions.
 record KvService(Node node, Compaction compaction, int txnOpsMax) {
@@ -34,6 +35,11 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
     void addTo(RpcTable table) {
         table.service("etcdserverpb.KV", "kv/")
                 .unary("Range", "range", RangeRequest.getDefaultInstance(), this::range)
+                .streamed(
+                        "RangeStream",
+                        "rangestream",
+                        RangeRequest.getDefaultInstance(),
+                        this::rangeStream)
                 .unary("Put", "put", PutRequest.getDefaultInstance(), this::put)
                 .unary(
                         "DeleteRange",
@@ -50,12 +56,21 @@ record KvService(Node node, Compaction compaction, int txnOpsMax) {
 
     private Message range(Client client, RangeRequest request) {
         RangeQuery query = new RangeQuery(request);
-        CountedPage page =
-                client.call()
-                        .read(
-                                () -> client.read(query.range(compaction), query.level()),
-                                RangeQuery::memoryBytes);
+        CountedPage page = read(client, query);
         return query.response(node.header(page.revision()), page);
+    }
+
+    private void rangeStream(Client client, RangeRequest request, Consumer<Message> answers) {
+        RangeQuery query = new RangeQuery(request);
+        CountedPage page = read(client, query);
+        query.stream(node.header(page.revision()), page, answers);
+    }
+
+    private CountedPage read(Client client, RangeQuery query) {
+        return client.call()
+                .read(
+                        () -> client.read(query.range(compaction), query.level()),
+                        RangeQuery::memoryBytes);
     }
 
     private Message put(Client client, PutRequest request) {

@@ -25,7 +25,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /// Leases.
-record LeaseService(Node node) {
+///
+/// @param minTtl lets a lease outlast an election
+record LeaseService(Node node, Duration minTtl) {
 
     private static final int RENEWED_AT_ONCE = 256;
 
@@ -62,7 +64,8 @@ record LeaseService(Node node) {
 
     private Message grant(Client client, LeaseGrantRequest request) {
         EtcdError.TTL_TOO_LARGE.throwIf(request.getTTL() > TTL_MAX_SECONDS);
-        long seconds = Math.clamp(request.getTTL(), 1, Lifetime.LONGEST_TTL.toSeconds());
+        long least = Math.ceilDiv(minTtl.toMillis(), 1000);
+        long seconds = Math.clamp(request.getTTL(), least, Lifetime.LONGEST_TTL.toSeconds());
         long id = request.getID() == 0 ? newId() : request.getID();
         try {
             client.ask(new LeaseRequest.GrantChosen(id, Duration.ofSeconds(seconds)));

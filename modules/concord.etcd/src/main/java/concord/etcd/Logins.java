@@ -22,6 +22,7 @@ import javax.naming.ldap.LdapName;
 final class Logins {
 
     private static final HeaderName TOKEN = HeaderNames.create("token");
+    private static final HeaderName GATEWAY_TOKEN = HeaderNames.create("grpc-metadata-token");
 
     /// The last use of a user's token at this member.
     ///
@@ -81,6 +82,7 @@ final class Logins {
         }
         Optional<String> secret =
                 call.metadata(TOKEN)
+                        .or(() -> call.metadata(GATEWAY_TOKEN))
                         .or(call::token)
                         .or(() -> call.metadata(HeaderNames.AUTHORIZATION))
                         .filter(it -> !it.isEmpty());

@@ -9,19 +9,23 @@ import concord.core.Role;
 import concord.core.Status;
 import concord.core.request.KeyRequest;
 import concord.core.request.ProtocolRequest;
+import concord.core.spi.StoreMemory;
 import concord.etcd.pb.AlarmRequest;
+import concord.etcd.pb.AlarmResponse;
+import concord.etcd.pb.AlarmType;
 import concord.etcd.pb.Empty;
 import concord.etcd.pb.HashResponse;
 import concord.etcd.pb.RevisionRequest;
 import concord.etcd.pb.StatusResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/// Status, hashes and snapshots.
-record MaintenanceService(Node node, Compaction compaction) {
+/// Status, alarms, hashes and snapshots.
+record MaintenanceService(Node node, Compaction compaction, SpaceAlarm space) {
 
     void addTo(RpcTable table) {
         table.service("etcdserverpb.Maintenance", "maintenance/")
@@ -60,17 +64,23 @@ record MaintenanceService(Node node, Compaction compaction) {
     private Message status(Client client) {
         client.requireUser();
         Status status = node.concord().status();
-        long bytes = Math.max(1, node.concord().heldBytes());
+        StoreMemory memory = node.concord().memory();
+        long bytes = Math.max(1, memory.heldBytes());
+        String alarm = "memberID:" + node.id() + " alarm:NOSPACE ";
         return StatusResponse.newBuilder()
                 .setHeader(node.header(status.revision()))
                 .setVersion(Node.ETCD_VERSION)
                 .setDbSize(bytes)
                 .setDbSizeInUse(bytes)
+                .setDbSizeQuota(memory.maxBytes())
+                .setStorageVersion(Probes.CLUSTER_VERSION)
+                .setDowngradeInfo(Empty.getDefaultInstance())
                 .setLeader(status.leader().map(node::idOf).orElse(0L))
                 .setRaftIndex(status.commitIndex())
                 .setRaftTerm(status.term())
                 .setIsLearner(status.role() == Role.LEARNER)
                 .setRaftAppliedIndex(status.appliedIndex())
+                .addAllErrors(space.isRaised() ? List.of(alarm) : List.of())
                 .addAllErrors(status.problem().stream().toList())
                 .build();
     }
@@ -80,7 +90,17 @@ record MaintenanceService(Node node, Compaction compaction) {
             throw EtcdError.unsupported(
                     "raising alarms", "limits.store-max-bytes stops and resumes writes by itself");
         }
-        return nothingToDo(client);
+        client.requireUser();
+        boolean isListed = request.getAlarm() != AlarmType.CORRUPT && space.isRaised();
+        if (isListed && request.getAction() == AlarmRequest.Action.DEACTIVATE) {
+            space.disarm();
+            isListed = !space.isRaised(); // the answer lists the alarms that have ended
+        }
+        var response = AlarmResponse.newBuilder().setHeader(node.header());
+        if (isListed) {
+            response.addAlarmsBuilder().setMemberID(node.id()).setAlarm(AlarmType.NOSPACE);
+        }
+        return response.build();
     }
 
     private Message nothingToDo(Client client) {
@@ -89,7 +109,11 @@ record MaintenanceService(Node node, Compaction compaction) {
     }
 
     private Message hashKv(Client client, RevisionRequest request) {
-        return hash(client, request.getRevision())
+        HashResponse.Builder hash = hash(client, request.getRevision());
+        return hash.setHashRevision(
+                        request.getRevision() > 0
+                                ? request.getRevision()
+                                : hash.getHeader().getRevision())
                 .setCompactRevision(compaction.revision(Consistency.EVENTUAL))
                 .build();
     }

@@ -1,9 +1,11 @@
 package concord.etcd;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,7 +30,16 @@ import org.jspecify.annotations.Nullable;
 /// values are omitted and unknown fields ignored.
 final class MessageJson {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /// The limit of the request body is the only one for a string.
+    private static final ObjectMapper JSON =
+            new ObjectMapper(
+                    JsonFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxStringLength(Integer.MAX_VALUE)
+                                            .build())
+                            .build());
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private MessageJson() {}

@@ -2,39 +2,52 @@ package concord.etcd;
 
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Role;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// etcd's version and health pages. They need no credentials.
-record Probes(Node node, Announcer announcer) {
+record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
+
+    static final String CLUSTER_VERSION = "3.5.0";
+
+    /// @param problem the reason that the check fails, if it does
+    private record Check(String name, Supplier<Optional<String>> problem) {}
 
     Stream<Route> routes() {
         var version =
                 MessageJson.object()
                         .put("etcdserver", Node.ETCD_VERSION)
-                        .put("etcdcluster", "3.5.0");
+                        .put("etcdcluster", CLUSTER_VERSION)
+                        .put("storage", CLUSTER_VERSION);
+        Check local = new Check("serializable_read", () -> problem(Consistency.EVENTUAL));
+        Check agreed = new Check("linearizable_read", () -> problem(Consistency.STRONG));
+        Check intact = new Check("data_corruption", local.problem()); // a diverged member stops
+        Check voter = new Check("non_learner", this::learner);
         return Stream.of(
-                Route.page("/version", exchange -> Gateway.json(version)),
-                Route.page("/health", this::health, "serializable", "exclude"),
-                Route.page(
-                        "/livez",
-                        exchange -> text(problem(Consistency.EVENTUAL)),
-                        "verbose",
-                        "exclude"),
-                Route.page(
-                        "/readyz",
-                        exchange -> text(problem(Consistency.STRONG)),
-                        "verbose",
-                        "exclude"));
+                Route.page("/version", exchange -> Gateway.json(version), Route.ANY_PARAMETER),
+                Route.page("/health", this::health, Route.ANY_PARAMETER),
+                probe("/livez", local),
+                probe("/livez/" + local.name(), local),
+                probe("/readyz", local, agreed), // a learner serves every call
+                probe("/readyz/" + local.name(), local),
+                probe("/readyz/" + agreed.name(), agreed),
+                probe("/readyz/" + intact.name(), intact),
+                probe("/readyz/" + voter.name(), voter));
     }
 
     private Answer health(Exchange exchange) {
         boolean isLocal = exchange.query().text("serializable").orElse("").equals("true");
-        Optional<String> problem = problem(isLocal ? Consistency.EVENTUAL : Consistency.STRONG);
+        Optional<String> problem =
+                !excludes(exchange, "NOSPACE") && alarm.isRaised()
+                        ? Optional.of("ALARM NOSPACE")
+                        : problem(isLocal ? Consistency.EVENTUAL : Consistency.STRONG);
         var body =
                 MessageJson.object()
                         .put("health", String.valueOf(problem.isEmpty()))
@@ -42,11 +55,36 @@ record Probes(Node node, Announcer announcer) {
         return Gateway.json(body).withStatus(problem.isEmpty() ? 200 : 503);
     }
 
-    private static Answer text(Optional<String> problem) {
-        return Answer.text(
-                        "text/plain; charset=utf-8",
-                        StandardCharsets.UTF_8.encode(problem.orElse("ok") + "\n"))
-                .withStatus(problem.isEmpty() ? 200 : 503);
+    private static Route probe(String path, Check... checks) {
+        return Route.page(path, exchange -> run(exchange, checks), Route.ANY_PARAMETER);
+    }
+
+    private static Answer run(Exchange exchange, Check... checks) {
+        StringBuilder report = new StringBuilder();
+        boolean passes = true;
+        for (Check check : checks) {
+            if (!excludes(exchange, check.name())) {
+                Optional<String> problem = check.problem().get();
+                passes &= problem.isEmpty();
+                report.append(
+                        problem.map(why -> "[-]" + check.name() + " failed: " + why + "\n")
+                                .orElse("[+]" + check.name() + " ok\n"));
+            }
+        }
+        boolean isVerbose = !passes || exchange.query().text("verbose").isPresent();
+        String text = (isVerbose ? report : "") + (passes ? "ok\n" : "");
+        return Answer.text("text/plain; charset=utf-8", StandardCharsets.UTF_8.encode(text))
+                .withStatus(passes ? 200 : 503);
+    }
+
+    private static boolean excludes(Exchange exchange, String name) {
+        return List.of(exchange.query().text("exclude").orElse("").split(",")).contains(name);
+    }
+
+    private Optional<String> learner() {
+        return node.concord().status().role() == Role.LEARNER
+                ? Optional.of("this member is a learner")
+                : Optional.empty();
     }
 
     /// The reason that a read at this level fails, if it does.

@@ -10,17 +10,20 @@ import concord.core.Txn;
 import concord.etcd.pb.KeyValue;
 import concord.etcd.pb.RangeRequest;
 import concord.etcd.pb.RangeResponse;
+import concord.etcd.pb.RangeStreamResponse;
 import concord.etcd.pb.ResponseHeader;
 import concord.web.http.MemoryBudget;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A range request. The store reads by key; other orders and the revision filters are applied here.
 record RangeQuery(RangeRequest request) {
 
     private static final long ENTRY_BYTES = 128;
+    private static final long CHUNK_BYTES = 1 << 20;
 
     Consistency level() {
         return request.getSerializable() ? Consistency.EVENTUAL : Consistency.STRONG;
@@ -77,9 +80,40 @@ record RangeQuery(RangeRequest request) {
     }
 
     Message response(ResponseHeader header, CountedPage page) {
+        Selection selection = select(header, page);
+        return withEntries(selection.summary(), selection.entries());
+    }
+
+    /// Sends the response in chunks, of which only the last has more than entries.
+    void stream(ResponseHeader header, CountedPage page, Consumer<Message> answers) {
+        Selection selection = select(header, page);
+        List<Entry> entries = selection.entries();
+        int from = 0;
+        long bytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            if (bytes >= CHUNK_BYTES) {
+                answers.accept(chunk(RangeResponse.getDefaultInstance(), entries.subList(from, i)));
+                from = i;
+                bytes = 0;
+            }
+            bytes += Txn.resultBytes(entries.get(i));
+        }
+        answers.accept(chunk(selection.summary(), entries.subList(from, entries.size())));
+    }
+
+    private Message chunk(RangeResponse rest, List<Entry> entries) {
+        return Composite.of(
+                RangeStreamResponse.getDefaultInstance(),
+                RangeStreamResponse.RANGE_RESPONSE_FIELD_NUMBER,
+                List.of(withEntries(rest, entries)));
+    }
+
+    private record Selection(RangeResponse summary, List<Entry> entries) {}
+
+    private Selection select(ResponseHeader header, CountedPage page) {
         var response = RangeResponse.newBuilder().setHeader(header).setCount(page.count());
         if (request.getCountOnly()) {
-            return response.build();
+            return new Selection(response.build(), List.of());
         }
         List<Entry> entries = page.entries();
         long matching = page.count();
@@ -92,7 +126,7 @@ record RangeQuery(RangeRequest request) {
             matching = entries.size();
             entries = entries.subList(0, Math.min(entries.size(), limit()));
         }
-        return withEntries(response.setMore(matching > entries.size()).build(), entries);
+        return new Selection(response.setMore(matching > entries.size()).build(), entries);
     }
 
     private Message withEntries(RangeResponse rest, List<Entry> entries) {

@@ -29,13 +29,16 @@ final class RpcTable {
     private final Node node;
     private final Announcer announcer;
     private final Logins logins;
+    private final SpaceAlarm alarm;
     private final long requestMaxBytes;
     private final List<Rpc> rpcs = new ArrayList<>();
 
-    RpcTable(Node node, Announcer announcer, Logins logins, long requestMaxBytes) {
+    RpcTable(
+            Node node, Announcer announcer, Logins logins, SpaceAlarm alarm, long requestMaxBytes) {
         this.node = node;
         this.announcer = announcer;
         this.logins = logins;
+        this.alarm = alarm;
         this.requestMaxBytes = requestMaxBytes;
     }
 
@@ -120,6 +123,7 @@ final class RpcTable {
             announcer.await();
             work.accept(client);
         } catch (ConcordException e) {
+            alarm.failed(e);
             call.remaining(); // the client's own deadline has its own error
             throw EtcdError.translate(e, node.hasLeader());
         }

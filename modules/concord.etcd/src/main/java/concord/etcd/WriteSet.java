@@ -16,7 +16,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /// The keys that operations may put and delete. etcd rejects a transaction that could put a key
-/// twice, or both put and delete it.
+/// twice, or both put and delete it. It overlooks a range without an end, with which clients
+/// replace all keys.
 final class WriteSet {
 
     private final NavigableSet<Key> puts = new TreeSet<>();
@@ -66,7 +67,7 @@ final class WriteSet {
     private boolean putsWithin(List<Range> ranges) {
         for (Range range : ranges) {
             Key first = puts.ceiling(range.from().orElseThrow());
-            int order = first == null ? 1 : range.to().map(first::compareTo).orElse(-1);
+            int order = first == null ? 1 : range.to().map(first::compareTo).orElse(1);
             if (order < 0 || (order == 0 && range.toInclusive())) {
                 return true;
             }

@@ -3,6 +3,7 @@ package concord.etcd;
 import static concord.etcd.Served.json;
 import static concord.etcd.Served.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,5 +161,50 @@ class KeysTest {
         assertEquals(
                 etcd.address,
                 etcd.call("cluster/member/list", "").at("/members/0/clientURLs/0").asText());
+    }
+
+    @Test
+    void aTransactionMayReplaceAllKeysUpToTheEnd() {
+        List.of("a", "c", "d").forEach(key -> etcd.store.put(key, 1));
+        etcd.call(
+                "kv/txn",
+                "{'success':[{'request_delete_range':{'key':<c>,'range_end':<\0>}},{'request_put':{'key':<d>,'value':<new>}}]}");
+        assertEquals(
+                List.of("1", "new"),
+                texts(etcd.call("kv/range", "{'key':<a>,'range_end':<z>}"), "value"));
+    }
+
+    @Test
+    void aKeyThatIsTooLongIsAbsent() {
+        etcd.store.put("a".repeat(Key.MAX_BYTES), 1);
+        String request = "{'key':<" + "a".repeat(1100) + ">}";
+        assertFalse(etcd.call("kv/range", request).has("kvs"));
+        assertFalse(etcd.call("kv/deleterange", request).has("deleted"));
+    }
+
+    @Test
+    void theChunksOfAStreamAddUpToTheRange() {
+        List.of("a", "b", "c", "d").forEach(key -> etcd.store.put(key, key.repeat(600_000)));
+        Iterator<JsonNode> chunks =
+                etcd.stream("kv/rangestream", "{'key':<a>,'range_end':<z>,'limit':3}");
+        JsonNode first = chunks.next().required("range_response");
+        assertEquals(List.of("a", "b"), texts(first, "key"));
+        assertEquals(1, first.size());
+        JsonNode last = chunks.next().required("range_response");
+        assertEquals(List.of("c"), texts(last, "key"));
+        assertEquals(4, last.path("count").asInt());
+        assertTrue(last.has("more") && last.has("header"));
+        assertFalse(chunks.hasNext());
+        assertEquals(
+                5,
+                etcd.stream("kv/rangestream", "{'key':<x>}").next().findPath("revision").asInt());
+    }
+
+    @Test
+    void onlyTheConfiguredLimitsApplyToAValue() {
+        try (var large = new Served(Map.of("etcd.request-max-bytes", "32MiB"))) {
+            large.call("kv/put", "{'key':<a>,'value':'" + "AAAA".repeat(5_100_000) + "'}");
+            assertEquals(15_300_000, large.store.get("a").orElseThrow().value().length());
+        }
     }
 }

@@ -45,6 +45,7 @@ final class Served implements AutoCloseable {
     final Queue<String> observed = new ConcurrentLinkedQueue<>();
 
     String token = "";
+    String tokenHeader = "Authorization";
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -116,10 +117,17 @@ final class Served implements AutoCloseable {
             String path, String body, HttpResponse.BodyHandler<T> handler) {
         var request =
                 HttpRequest.newBuilder(URI.create(address + "/v3/" + path))
-                        .header("Authorization", token)
+                        .header(tokenHeader, token)
                         .timeout(Duration.ofMinutes(1))
                         .POST(HttpRequest.BodyPublishers.ofString(expanded(body)));
         return http.sendAsync(request.build(), handler).join();
+    }
+
+    /// The HTTP status and the body of a page.
+    String get(String path) {
+        var request = HttpRequest.newBuilder(URI.create(address + path)).build();
+        HttpResponse<String> response = http.sendAsync(request, BodyHandlers.ofString()).join();
+        return response.statusCode() + " " + response.body();
     }
 
     JsonNode call(String path, String body) {

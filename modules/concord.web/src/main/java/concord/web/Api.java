@@ -1,9 +1,7 @@
 package concord.web;
 
 import concord.core.Concord;
-import concord.core.spi.Arrival;
 import concord.web.http.Authenticator;
-import concord.web.http.Credentials;
 import concord.web.http.Route;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,19 +47,6 @@ final class Api {
                         new AuditRoutes().routes(),
                         new BackupRoutes(concord).routes())
                 .flatMap(List::stream)
-                .map(route -> route.behind(authenticator(concord)));
-    }
-
-    /// The observers' pages alone, for another listener.
-    static Stream<Route> operatorRoutes(Concord concord) {
-        return new OperatorRoutes(concord)
-                .routes().stream().map(route -> route.behind(authenticator(concord)));
-    }
-
-    private static Authenticator authenticator(Concord concord) {
-        return (request, trace) ->
-                concord.admit(
-                        Credentials.token(request.headers()),
-                        Arrival.from(Arrival.Entrance.HTTP, request.remotePeer().address(), trace));
+                .map(route -> route.behind(Authenticator.byToken(concord)));
     }
 }

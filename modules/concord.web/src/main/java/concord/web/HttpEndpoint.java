@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /// One listener for HTTP and gRPC, with its limits, routes and methods.
 public final class HttpEndpoint implements Endpoint {
@@ -100,7 +99,7 @@ public final class HttpEndpoint implements Endpoint {
         return start(
                 settings,
                 address(settings),
-                ListenerTls.HTTP,
+                ListenerTls.HTTP.of(settings),
                 new Served(
                         Api.routes(concord),
                         GrpcServices.methods(concord),
@@ -109,25 +108,24 @@ public final class HttpEndpoint implements Endpoint {
                 patience);
     }
 
-    /// Starts to serve another protocol on a port of its own, together with the observers' pages
-    /// and gRPC health checks.
+    /// Starts to serve another protocol on a port of its own, together with gRPC health checks.
     ///
-    /// @param tls the port's TLS settings; if none is set, those of the HTTP port apply
+    /// @param tls the port's TLS settings; empty for plaintext
     /// @throws ConcordException.OpenFailed when it cannot listen
     public static Endpoint start(
             Settings settings,
             Concord concord,
             ListenAddress address,
-            ListenerTls tls,
+            Optional<ListenerTls> tls,
             List<Route> routes,
             List<Method<?, ?>> calls) {
         var served =
                 new Served(
-                        Stream.concat(routes.stream(), Api.operatorRoutes(concord)).toList(),
+                        routes,
                         GrpcServices.withHealth(concord, calls),
                         concord.requests(),
                         concord::heldBytes);
-        return start(settings, address, tls, served, PATIENCE);
+        return start(settings, address, tls.flatMap(it -> it.of(settings)), served, PATIENCE);
     }
 
     /// The content of a listener.
@@ -141,7 +139,8 @@ public final class HttpEndpoint implements Endpoint {
 
     private static ListenAddress address(Settings settings) {
         return new ListenAddress(
-                "http",
+                "http.host",
+                "http.port",
                 settings.get(HttpEndpointProvider.HOST),
                 settings.get(HttpEndpointProvider.PORT));
     }
@@ -177,7 +176,7 @@ public final class HttpEndpoint implements Endpoint {
         return start(
                 settings,
                 address(settings),
-                ListenerTls.HTTP,
+                ListenerTls.HTTP.of(settings),
                 new Served(table, calls, observer, () -> 0),
                 patience);
     }
@@ -185,10 +184,9 @@ public final class HttpEndpoint implements Endpoint {
     private static HttpEndpoint start(
             Settings settings,
             ListenAddress address,
-            ListenerTls ownTls,
+            Optional<Tls> tls,
             Served served,
             Patience patience) {
-        Optional<Tls> tls = ownTls.of(settings).or(() -> ListenerTls.HTTP.of(settings));
         InetSocketAddress listen = address.checked();
         RequestObserver observer = served.observer();
         long bodyMaxBytes = settings.get(Settings.VALUE_MAX_BYTES) + ENVELOPE_BYTES;

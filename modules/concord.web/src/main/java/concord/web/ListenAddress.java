@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// The address of a listener. It is checked before Helidon binds to it, because Helidon only logs
 /// the cause of a failure.
 ///
-/// @param prefix the start of the names of its `host` and `port` settings, for messages
+/// @param hostSetting the setting that the host comes from, for messages
+/// @param portSetting the same for the port
 /// @param host a name or an IP address
 /// @param port the port, or 0 for any
-public record ListenAddress(String prefix, String host, int port) {
+public record ListenAddress(String hostSetting, String portSetting, String host, int port) {
 
     /// Resolves the address and checks that it is free.
     ///
@@ -41,10 +42,10 @@ public record ListenAddress(String prefix, String host, int port) {
                         + ": "
                         + why
                         + ". Stop the process using that port, set "
-                        + prefix
-                        + ".port to another port (0 picks a free one), or set "
-                        + prefix
-                        + ".host to another address of this machine",
+                        + portSetting
+                        + " to another port (0 picks a free one), or set "
+                        + hostSetting
+                        + " to another address of this machine",
                 cause);
     }
 
@@ -53,8 +54,8 @@ public record ListenAddress(String prefix, String host, int port) {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
             throw new ConcordException.OpenFailed(
-                    prefix
-                            + ".host is '"
+                    hostSetting
+                            + " is '"
                             + host
                             + "', which cannot be resolved. Set it to a name or an IP address of"
                             + " this machine, or to 0.0.0.0 for all interfaces",

@@ -4,40 +4,32 @@ import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
+import concord.tls.Authority;
+import concord.tls.CertificatePlan;
+import concord.tls.KeyedCertificate;
 import concord.tls.ReloadingFiles;
 import concord.tls.TlsFile;
 import concord.tls.TlsFiles;
+import concord.tls.TlsOptions;
 import io.helidon.common.tls.Tls;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 
-/// Configures TLS on a listener from its settings `cert`, `key`, `client-ca` and `client-auth`.
-///
-/// Allows TLS 1.2 and 1.3, and only cipher suites with forward secrecy and authenticated
-/// encryption.
+/// Configures TLS on a listener from its settings `cert`, `key`, `client-ca` and `client-auth`, and
+/// its [TlsOptions].
 public final class ListenerTls {
 
     /// The settings of the HTTP port.
     static final ListenerTls HTTP = new ListenerTls("tls", "HTTP");
 
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-
-    private static final String[] SUITES = {
-        "TLS_AES_256_GCM_SHA384",
-        "TLS_AES_128_GCM_SHA256",
-        "TLS_CHACHA20_POLY1305_SHA256",
-        "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-        "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
-        "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-        "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-        "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
-        "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
-    };
-
     private final String prefix;
+    private final TlsOptions options;
     private final Setting<Path> cert;
     private final Setting<Path> key;
     private final Setting<Path> clientCa;
@@ -47,6 +39,7 @@ public final class ListenerTls {
     /// @param protocol names the server in their descriptions
     public ListenerTls(String prefix, String protocol) {
         this.prefix = prefix;
+        this.options = new TlsOptions(prefix);
         this.cert =
                 Setting.optionalPath(
                         prefix + ".cert",
@@ -76,9 +69,30 @@ public final class ListenerTls {
                                 .formatted(protocol));
     }
 
-    /// Returns the four settings.
+    /// Returns the settings.
     public List<Setting<?>> settings() {
-        return List.of(cert, key, clientCa, clientAuthMode);
+        return Stream.concat(
+                        Stream.of(cert, key, clientCa, clientAuthMode),
+                        options.restrictions().stream())
+                .toList();
+    }
+
+    /// Returns a further setting, for a port whose clients can skip verification.
+    public Setting<Boolean> selfSigned() {
+        return options.selfSigned();
+    }
+
+    /// Returns these settings if they turn TLS on, or else those of the HTTP port if they do.
+    ///
+    /// @throws ConcordException.InvalidRequest if the settings are inconsistent
+    public Optional<ListenerTls> inEffect(Settings settings) {
+        return Stream.of(this, HTTP).filter(it -> it.isOn(settings)).findFirst();
+    }
+
+    private boolean isOn(Settings settings) {
+        boolean isOn = files(settings).isPresent() || settings.get(selfSigned());
+        options.requireEnforced(settings, isOn, clientAuth(settings).equals("required"));
+        return isOn;
     }
 
     /// Builds the TLS configuration.
@@ -88,21 +102,34 @@ public final class ListenerTls {
     /// @throws ConcordException.OpenFailed if a file is unusable; the message names the file and a
     ///   fix
     Optional<Tls> of(Settings settings) {
-        return files(settings).map(files -> tls(files, clientAuth(settings)));
+        return isOn(settings) ? Optional.of(tls(settings)) : Optional.empty();
     }
 
-    private static Tls tls(TlsFiles files, String clientAuth) {
-        SSLParameters parameters = new SSLParameters(SUITES, PROTOCOLS);
+    private Tls tls(Settings settings) {
+        var parameters = new SSLParameters(options.suites(settings), options.protocols(settings));
         parameters.setUseCipherSuitesOrder(true);
         parameters.setEndpointIdentificationAlgorithm(""); // a client is known by its certificate
-        switch (clientAuth) {
+        switch (clientAuth(settings)) {
             case "required" -> parameters.setNeedClientAuth(true);
             case "optional" -> parameters.setWantClientAuth(true);
             default -> parameters.setNeedClientAuth(false);
         }
-        ReloadingFiles reloading =
-                new ReloadingFiles(files, Surroundings.REAL, System.getLogger("concord.web"));
-        return Tls.builder().sslContext(reloading.context()).sslParameters(parameters).build();
+        var tls = Tls.builder().sslParameters(parameters);
+        Optional<TlsFiles> files = files(settings);
+        if (files.isEmpty()) {
+            Instant now = Instant.now();
+            Instant until = now.plus(Duration.ofDays(3650));
+            var plan = new CertificatePlan("concord", List.of(), true, false, now, until);
+            KeyedCertificate own = new Authority("nobody", now, until).issue(plan);
+            return tls.privateKey(own.key()).addPrivateKeyCertChain(own.certificate()).build();
+        }
+        var reloading =
+                new ReloadingFiles(
+                        files.get(),
+                        options.allowedNames(settings),
+                        Surroundings.REAL,
+                        System.getLogger("concord.web"));
+        return tls.sslContext(reloading.context()).build();
     }
 
     /// Returns the configured files, after checking the settings for consistency.

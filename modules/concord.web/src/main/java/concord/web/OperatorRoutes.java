@@ -13,20 +13,30 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Serves the observers' pages, such as `/metrics`, to callers that may read the status.
-final class OperatorRoutes {
+public final class OperatorRoutes {
 
     /// The page of the console's observer.
     private static final String VITALS = Route.PREFIX + "/vitals";
 
     private final List<OperatorPage> pages;
 
-    OperatorRoutes(Concord concord) {
+    /// Serves the pages of a member.
+    public OperatorRoutes(Concord concord) {
         this.pages = concord.pages();
     }
 
-    List<Route> routes() {
+    /// Returns the route of one page for callers without a token, if there is such a page.
+    public Stream<Route> open(String path) {
+        return pages.stream()
+                .filter(page -> page.path().equals(path))
+                .map(page -> Route.page(path, it -> content(it, page)));
+    }
+
+    /// Returns all routes, which need an authenticator.
+    public List<Route> routes() {
         List<Route> routes = new ArrayList<>();
         pages.forEach(page -> routes.add(Route.page(page.path(), it -> answer(it, page))));
         if (pages.stream().map(OperatorPage::path).noneMatch(VITALS::equals)) {
@@ -37,6 +47,10 @@ final class OperatorRoutes {
 
     private static Answer answer(Exchange exchange, OperatorPage page) {
         exchange.access().status(); // throws if the token is not valid
+        return content(exchange, page);
+    }
+
+    private static Answer content(Exchange exchange, OperatorPage page) {
         String type = page.mediaType(exchange.header(HeaderNames.ACCEPT));
         var text = new StringWriter();
         try {

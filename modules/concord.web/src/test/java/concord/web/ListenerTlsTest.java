@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.testkit.Await;
 import concord.tls.KeyedCertificate;
@@ -273,5 +274,49 @@ class ListenerTlsTest {
                     200, server.put("/kv/large", "{\"value\":\"" + value + "\"}").statusCode());
             assertTrue(server.get("/kv/large").body().contains(value));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tls.min-version, 1.3", "tls.cipher-suites, TLS_AES_128_GCM_SHA256"})
+    void theOlderVersionCanBeTurnedOff(String setting, String value) throws Exception {
+        try (HttpEndpoint server = start(setting, value)) {
+            assertEquals("nobody", who(server, null));
+            assertThrows(
+                    IOException.class,
+                    () -> new TlsWire(server.address(), OURS.trusting(null), only("TLSv1.2")));
+        }
+    }
+
+    @Test
+    void aListOfSuitesOnlyNarrowsTheOffer() throws Exception {
+        String listed = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
+        String weak = "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA";
+        try (HttpEndpoint server = start("tls.cipher-suites", listed + ", " + weak)) {
+            connectWith(server, listed);
+            assertThrows(IOException.class, () -> connectWith(server, weak));
+            assertThrows(
+                    IOException.class,
+                    () -> connectWith(server, "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"));
+        }
+        assertThrows(ConcordException.InvalidRequest.class, () -> start("tls.cipher-suites", weak));
+    }
+
+    private static void connectWith(HttpEndpoint server, String suite) throws Exception {
+        new TlsWire(
+                        server.address(),
+                        OURS.trusting(null),
+                        it -> it.setCipherSuites(new String[] {suite}))
+                .close();
+    }
+
+    @Test
+    void onlyAllowedNamesOfTheAuthorityAreAdmitted() throws Exception {
+        String ca = directory.resolve("clients.pem").toString();
+        try (HttpEndpoint server = start("tls.client-ca", ca, "tls.allowed-cn", "ada,bob")) {
+            assertEquals("CN=bob", who(server, OURS.client("bob")));
+            assertThrows(IOException.class, () -> who(server, OURS.client("bobby")));
+            assertThrows(IOException.class, () -> who(server, STRANGE.client("bob")));
+        }
+        assertThrows(ConcordException.InvalidRequest.class, () -> start("tls.allowed-cn", "ada"));
     }
 }

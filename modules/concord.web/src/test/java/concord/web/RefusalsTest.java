@@ -237,8 +237,8 @@ class RefusalsTest {
                 "PUT|/kv/a/touch|POST",
                 "GET|/kv/a/touch|POST",
                 "GET|/txn|POST",
-                "PUT|/health|GET, HEAD",
-                "DELETE|/health/live|GET, HEAD",
+                "PUT|/health|GET, HEAD, OPTIONS",
+                "DELETE|/health/live|GET, HEAD, OPTIONS",
             })
     void aMethodThatThePathDoesNotHave(String method, String path, String allowed)
             throws Exception {

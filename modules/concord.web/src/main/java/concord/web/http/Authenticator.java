@@ -1,6 +1,8 @@
 package concord.web.http;
 
+import concord.core.Concord;
 import concord.core.auth.Access;
+import concord.core.spi.Arrival;
 import concord.core.spi.TraceContext;
 import io.helidon.webserver.http.ServerRequest;
 
@@ -13,4 +15,12 @@ public interface Authenticator {
     /// @param trace the trace context of the request
     /// @throws concord.core.ConcordException.Unauthorized if a required token is missing or invalid
     Access admit(ServerRequest request, TraceContext trace);
+
+    /// Admits callers by the token in their headers.
+    static Authenticator byToken(Concord concord) {
+        return (request, trace) ->
+                concord.admit(
+                        Credentials.token(request.headers()),
+                        Arrival.from(Arrival.Entrance.HTTP, request.remotePeer().address(), trace));
+    }
 }

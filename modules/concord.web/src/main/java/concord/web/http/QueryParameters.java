@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The query parameters of a request, in HTML form encoding (`+` is a space). Duplicate and unknown
-/// names are rejected.
+/// names are rejected, except with [Route#ANY_PARAMETER].
 public final class QueryParameters {
 
     private final Map<String, String> values;
@@ -26,17 +26,22 @@ public final class QueryParameters {
         if (raw.isEmpty()) {
             return new QueryParameters(Map.of());
         }
+        boolean takesAny = known.contains(Route.ANY_PARAMETER);
         Map<String, String> values = new TreeMap<>();
         for (String pair : raw.split("&", -1)) {
             int equals = pair.indexOf('=');
             String name = decode(equals < 0 ? pair : pair.substring(0, equals));
             String value = equals < 0 ? "" : decode(pair.substring(equals + 1));
-            if (!pair.isEmpty() && values.put(name, value) != null) {
+            if (takesAny) {
+                values.merge(name, value, (first, next) -> first + "," + next);
+            } else if (!pair.isEmpty() && values.put(name, value) != null) {
                 throw new ConcordException.InvalidRequest(
                         "query parameter '" + name + "' is given more than once");
             }
         }
-        refuseUnknown(values.keySet(), known);
+        if (!takesAny) {
+            refuseUnknown(values.keySet(), known);
+        }
         return new QueryParameters(values);
     }
 

@@ -3,8 +3,11 @@ package concord.web.http;
 import io.helidon.http.Method;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Binds an HTTP method and path to a handler. A `GET` route also serves `HEAD`.
+/// Binds an HTTP method and path to a handler. A `GET` route also serves `HEAD`, and a health check
+/// also `OPTIONS`, which HAProxy sends by default.
 ///
 /// @param method the HTTP method
 /// @param path the full path
@@ -21,12 +24,15 @@ public record Route(
     /// The prefix of all API paths. Operator pages are outside it.
     public static final String PREFIX = "/api/v1";
 
+    /// As a parameter, allows all names, and joins the values of a repeated one with commas.
+    public static final String ANY_PARAMETER = "*";
+
     /// Whether a path is that of a health check, of Concord's API or of etcd's.
     static boolean isHealth(String path) {
         return path.startsWith(PREFIX + "/health")
                 || path.equals("/health")
-                || path.equals("/livez")
-                || path.equals("/readyz");
+                || path.startsWith("/livez")
+                || path.startsWith("/readyz");
     }
 
     /// Creates a `GET` route.
@@ -87,10 +93,15 @@ public record Route(
     }
 
     boolean answers(Method asked) {
-        return method.equals(asked) || (method.equals(Method.GET) && asked.equals(Method.HEAD));
+        return method.equals(asked)
+                || (method.equals(Method.GET) && asked.equals(Method.HEAD))
+                || (asked.equals(Method.OPTIONS) && isHealth(path.text()));
     }
 
     Set<String> methods() {
-        return method.equals(Method.GET) ? Set.of("GET", "HEAD") : Set.of(method.text());
+        return Stream.of(method, Method.HEAD, Method.OPTIONS)
+                .filter(this::answers)
+                .map(Method::text)
+                .collect(Collectors.toSet());
     }
 }

@@ -366,7 +366,11 @@ public final class Routes {
         routes.stream().filter(fits).forEach(route -> allowed.addAll(route.methods()));
         return allowed.isEmpty()
                 ? Failure.notFound(
-                        "no route matches " + path + "; the API is under " + Route.PREFIX)
+                        "no route matches "
+                                + path
+                                + "; the API is under "
+                                + Route.PREFIX
+                                + " on http.port")
                 : Failure.methodNotAllowed(method.text(), allowed);
     }
 

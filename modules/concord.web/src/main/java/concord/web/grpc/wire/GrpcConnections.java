@@ -276,7 +276,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                     Status.Code.UNIMPLEMENTED,
                                     "unknown method "
                                             + head.path()
-                                            + "; use server reflection to list the methods")
+                                            + "; check the port, and the version of the server")
                             .exception();
                 }
                 CallHeaders.check(headers);
