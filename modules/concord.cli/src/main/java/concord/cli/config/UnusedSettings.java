@@ -3,6 +3,7 @@ package concord.cli.config;
 import concord.core.Setting;
 import concord.core.Settings;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds settings of features that are off by default and were not turned on.
@@ -40,7 +41,6 @@ final class UnusedSettings {
             List.of(
                     new Feature("audit\\..*", "audit.enabled", List.of("false")),
                     new Feature("tracing\\..*", "tracing.enabled", List.of("false")),
-                    new Feature("etcd\\..*", "etcd.port", List.of("off")),
                     new Feature(
                             "cluster\\.dns-name",
                             "cluster.discovery",
@@ -56,14 +56,23 @@ final class UnusedSettings {
             new Feature(
                     "cluster\\.(previous-)?secret", "cluster.discovery", List.of("static", "dns"));
 
+    /// `etcd.urls` turns it on too.
+    private static final Feature ETCD = new Feature("etcd\\..*", "etcd.port", List.of("off"));
+
     private UnusedSettings() {}
 
     /// Returns a warning for each such setting that differs from its default.
     static List<String> warnings(List<Setting<?>> known, Settings given) {
-        boolean hasAutopilot =
-                known.stream()
-                        .anyMatch(it -> it.name().equals(AUTOPILOT) && given.get(it).equals(true));
-        return Stream.concat(FEATURES.stream(), hasAutopilot ? Stream.empty() : Stream.of(SECRET))
+        Predicate<String> isDefault =
+                name ->
+                        known.stream()
+                                .filter(it -> it.name().equals(name))
+                                .allMatch(it -> given.get(it).equals(it.defaultValue()));
+        return Stream.of(
+                        FEATURES.stream(),
+                        Stream.of(ETCD).filter(_ -> isDefault.test("etcd.urls")),
+                        Stream.of(SECRET).filter(_ -> isDefault.test(AUTOPILOT)))
+                .flatMap(features -> features)
                 .flatMap(feature -> feature.warnings(known, given))
                 .toList();
     }

@@ -55,11 +55,18 @@ public final class YamlFile {
     private final Path file;
     private final Set<String> known;
     private final Map<String, Integer> lines = new HashMap<>();
+    private boolean allowsRepeats;
 
     /// @param known all setting names, to distinguish an empty section from a missing value
     public YamlFile(Path file, Set<String> known) {
         this.file = file;
         this.known = known;
+    }
+
+    /// Reports each value of a repeated name, instead of an error.
+    public YamlFile allowingRepeats() {
+        allowsRepeats = true;
+        return this;
     }
 
     /// Reads the file and reports its values and errors in order.
@@ -148,7 +155,7 @@ public final class YamlFile {
 
     private void value(String name, int line, String text, Values values, Faults faults) {
         Integer earlier = lines.putIfAbsent(name, line);
-        if (earlier == null) {
+        if (earlier == null || allowsRepeats) {
             values.given(line, name, text);
         } else {
             faults.found(line, name + " is already set on line " + earlier);

@@ -22,18 +22,23 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class EtcdCommand implements Callable<Integer> {
 
     /// Scripts read this line to decide which flags and calls they may use.
-    private static final String VERSION = "etcd Version: 3.5.21";
+    private static final String VERSION = "etcd Version: 3.5.28";
+
+    private static final String NO_CONSOLE =
+            "  hint     CONCORD_HTTP_PORT=4000 opens the port for the console and the commands";
 
     private static final String HELP =
             """
 
             These flags apply, also as ETCD_* variables or in the YAML of --config-file:
               --name, --data-dir, --log-level, --log-format, --listen-metrics-urls
-              --listen-client-urls, --advertise-client-urls
+              --listen-client-urls, --listen-client-http-urls, --advertise-client-urls
               --listen-peer-urls, --initial-advertise-peer-urls, --election-timeout
               --initial-cluster, --initial-cluster-state, --initial-cluster-token
-              --cert-file, --key-file, --trusted-ca-file, --client-cert-auth
-              --peer-cert-file, --peer-key-file, --peer-trusted-ca-file
+              --cert-file, --key-file, --trusted-ca-file, --client-cert-auth, --auto-tls
+              --peer-cert-file, --peer-key-file, --peer-trusted-ca-file, --peer-auto-tls
+              --peer-client-cert-file, --peer-client-key-file, --cipher-suites, --tls-min-version
+              --peer-cert-allowed-cn, --peer-cert-allowed-hostname, and the same for client
               --quota-backend-bytes, --max-txn-ops, --max-request-bytes, --auth-token-ttl
               --auto-compaction-mode, --auto-compaction-retention, --watch-progress-notify-interval
 
@@ -100,7 +105,9 @@ public final class EtcdCommand implements Callable<Integer> {
             Translation.quotaWarning(flags, settings.get(Settings.STORE_MAX_BYTES))
                     .ifPresent(
                             it -> System.getLogger("concord").log(System.Logger.Level.WARNING, it));
-            return foreground.run(settings, Optional.empty());
+            return environment.getOrDefault("CONCORD_HTTP_PORT", "").isBlank()
+                    ? foreground.run(settings, Optional.empty(), NO_CONSOLE)
+                    : foreground.run(settings, Optional.empty());
         }
     }
 

@@ -87,6 +87,7 @@ final class Flags {
         unread().forEach(skipped::add);
         given.clear();
         new YamlFile(file, Set.of())
+                .allowingRepeats()
                 .read(
                         (line, key, text) ->
                                 fileEntry(
@@ -97,7 +98,9 @@ final class Flags {
                                 faults.add((line > 0 ? file + ":" + line : file) + ": " + fault));
     }
 
+    /// The last of a repeated key applies.
     private void fileEntry(String name, String origin, String text) {
+        Optional.ofNullable(given.remove(name)).map(Given::origin).ifPresent(skipped::add);
         if (FlagNames.SWITCHES.contains(name)) {
             // etcd reads YAML 1.1, which has more words for booleans.
             offer(

@@ -31,30 +31,17 @@ final class Refusals {
                 "host-whitelist",
                 "*",
                 "remove it, and restrict access with client certificates");
-        only(
-                flags,
-                "listen-client-http-urls",
-                "",
-                "remove it, since --listen-client-urls serves both gRPC and HTTP");
     }
 
     /// Checks the flags that restrict a TLS listener.
     ///
     /// @param side `client` or `peer`
     static void tls(Flags flags, String side) {
-        for (String flag : List.of("-cert-allowed-cn", "-cert-allowed-hostname", "-crl-file")) {
-            only(
-                    flags,
-                    side + flag,
-                    "",
-                    "remove it, and trust a CA that has signed only the certificates to admit");
-        }
-        only(flags, "tls-min-version", "TLS1.2", "remove it if TLS 1.2 is acceptable too");
         only(
                 flags,
-                "cipher-suites",
+                side + "-crl-file",
                 "",
-                "remove it if ECDHE with AES-GCM or ChaCha20-Poly1305 is acceptable");
+                "remove it, and name the certificates to admit in --" + side + "-cert-allowed-cn");
     }
 
     /// Checks that the member does not start empty where its clients expect data.

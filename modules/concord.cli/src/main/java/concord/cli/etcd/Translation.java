@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Translates etcd's flags to settings. Settings are named as text, because the modules that define
 /// them are found at run time. Errors are recorded in the [Flags].
@@ -123,11 +124,7 @@ final class Translation {
                 "raft.election-timeout",
                 it -> Math.clamp(GoSyntax.number(it), 50, 30_000) + "ms");
         if (url.tls()) {
-            Refusals.tls(flags, "peer");
-            tlsFile("peer-cert-file", "raft.tls.cert");
-            tlsFile("peer-key-file", "raft.tls.key");
-            tlsFile("peer-trusted-ca-file", "raft.tls.ca");
-            var _ = flags.isOn("peer-client-cert-auth"); // members always verify each other
+            peerTls();
         }
         return url;
     }
@@ -142,41 +139,95 @@ final class Translation {
         return (external.isEmpty() ? all : external).getFirst();
     }
 
+    private void peerTls() {
+        tlsOptions("peer", "raft.tls.");
+        boolean verifies =
+                flags.isOn("peer-client-cert-auth")
+                        || flags.text("peer-trusted-ca-file").isPresent();
+        if (certificate("peer-", "raft.tls.", verifies)) {
+            tlsFile("peer-trusted-ca-file", "raft.tls.ca"); // members always verify each other
+            map("peer-client-cert-file", "raft.tls.client-cert", Function.identity());
+            map("peer-client-key-file", "raft.tls.client-key", Function.identity());
+        }
+    }
+
     private void clients() {
         String flag = "listen-client-urls";
         List<Url> urls =
-                flags.value(flag, Url::parseListener)
-                        .orElse(List.of(new Url(false, "127.0.0.1", 2379)));
-        set(flag, "etcd.host", urls.stream().map(Url::host).collect(joining(",")));
-        set(flag, "etcd.port", urls.getFirst().port());
-        map("advertise-client-urls", "etcd.advertise", Translation::advertised);
-        if (urls.getFirst().tls()) {
-            Refusals.tls(flags, "client");
-            tlsFile("cert-file", "etcd.tls.cert");
-            tlsFile("key-file", "etcd.tls.key");
-            // In etcd, a CA alone makes client certificates mandatory too.
-            if (flags.isOn("client-cert-auth") || flags.text("trusted-ca-file").isPresent()) {
-                tlsFile("trusted-ca-file", "etcd.tls.client-ca");
-                set("trusted-ca-file", "etcd.tls.client-auth", "required");
-            }
-            set("client-cert-auth", "etcd.certificate-login", flags.isOn("client-cert-auth"));
+                new ArrayList<>(
+                        flags.value(flag, Url::parseListeners)
+                                .orElse(List.of(new Url(false, "127.0.0.1", 2379))));
+        urls.addAll(listeners("listen-client-http-urls"));
+        boolean tls =
+                Stream.concat(urls.stream(), listeners("listen-metrics-urls").stream())
+                        .anyMatch(Url::tls);
+        Url first = urls.getFirst();
+        if (first.tls() == tls && urls.stream().allMatch(first::differsOnlyInHost)) {
+            set(flag, "etcd.host", urls.stream().map(Url::host).collect(joining(",")));
+            set(flag, "etcd.port", first.port());
+        } else {
+            set(flag, "etcd.urls", joined(urls));
         }
+        map("advertise-client-urls", "etcd.advertise", Translation::advertised);
+        if (tls) {
+            clientTls();
+        }
+    }
+
+    private List<Url> listeners(String flag) {
+        return flags.value(flag, Url::parseListeners).orElse(List.of());
+    }
+
+    private static String joined(List<Url> urls) {
+        return urls.stream().map(Url::toString).collect(joining(","));
+    }
+
+    private void clientTls() {
+        tlsOptions("client", "etcd.tls.");
+        // In etcd, a CA alone makes client certificates mandatory too.
+        boolean verifies =
+                flags.isOn("client-cert-auth") || flags.text("trusted-ca-file").isPresent();
+        if (certificate("", "etcd.tls.", verifies) && verifies) {
+            tlsFile("trusted-ca-file", "etcd.tls.client-ca");
+            set("trusted-ca-file", "etcd.tls.client-auth", "required");
+        }
+        set("client-cert-auth", "etcd.certificate-login", flags.isOn("client-cert-auth"));
+    }
+
+    /// @return false if the certificate is automatic
+    private boolean certificate(String side, String prefix, boolean verifies) {
+        if (!verifies
+                && flags.text(side + "cert-file").isEmpty()
+                && flags.isOn(side + "auto-tls")) {
+            set(side + "auto-tls", prefix + "self-signed", true);
+            return false;
+        }
+        tlsFile(side + "cert-file", prefix + "cert");
+        tlsFile(side + "key-file", prefix + "key");
+        return true;
+    }
+
+    private void tlsOptions(String side, String prefix) {
+        Refusals.tls(flags, side);
+        map("tls-min-version", prefix + "min-version", it -> it.replaceFirst("^TLS", ""));
+        // Go also has short names for two suites.
+        map("cipher-suites", prefix + "cipher-suites", it -> it.replaceAll("1305\\b", "$0_SHA256"));
+        map(side + "-cert-allowed-cn", prefix + "allowed-cn", Function.identity());
+        map(side + "-cert-allowed-hostname", prefix + "allowed-hosts", Function.identity());
     }
 
     /// Drops URLs with port 0. With none left, the endpoint advertises the port that it got.
     private static String advertised(String text) {
-        return Url.parseAll(text).stream()
-                .filter(url -> url.port() != 0)
-                .map(Url::toString)
-                .collect(joining(","));
+        return joined(Url.parseAll(text).stream().filter(url -> url.port() != 0).toList());
     }
 
     private void tlsFile(String flag, String setting) {
         if (flags.text(flag).isEmpty()) {
             flags.refuse(
                     flag,
-                    "required for this https listener. Automatic certificates and the system's"
-                            + " CAs are not used; 'concord cert generate' creates files for tests");
+                    "required for this https listener. The system's CAs are not used, and"
+                            + " an automatic certificate cannot be combined with a CA;"
+                            + " 'concord cert generate' creates files for tests");
         }
         map(flag, setting, Function.identity());
     }
@@ -185,18 +236,10 @@ final class Translation {
     /// between members on one machine.
     private void otherPorts() {
         preset("http.enabled", isSet("CONCORD_HTTP_PORT"));
-        preset("metrics.port", "http");
+        preset("metrics.etcd-names", true);
         String flag = "listen-metrics-urls";
-        flags.value(flag, Url::parseListener)
-                .ifPresent(urls -> {
-                    if (urls.size() > 1 || urls.getFirst().tls()) {
-                        flags.refuse(
-                                flag,
-                                "the metrics port has one address and no TLS; give one http URL");
-                    }
-                    set(flag, "metrics.host", urls.getFirst().host());
-                    set(flag, "metrics.port", urls.getFirst().port());
-                });
+        set(flag, "metrics.port", "http");
+        set(flag, "etcd.metrics-urls", joined(listeners(flag)));
     }
 
     private void limits() {
@@ -226,6 +269,8 @@ final class Translation {
     }
 
     private void intervals() {
+        long electionMillis = positive("election-timeout").orElse(1000L);
+        preset("etcd.lease-min-ttl", Math.clamp(electionMillis * 3 / 2, 1000, 75_000) + "ms");
         String progress = "watch-progress-notify-interval";
         flags.value(progress, GoSyntax::duration)
                 .filter(Duration::isPositive)
@@ -257,9 +302,16 @@ final class Translation {
                             .filter(Duration::isPositive)
                             .ifPresent(age -> retain(flag, age, 0));
             case "revision" ->
-                    positive(flag).ifPresent(count -> retain(flag, Duration.ZERO, count));
+                    flags.value(flag, Translation::revisions)
+                            .filter(count -> count > 0)
+                            .ifPresent(count -> retain(flag, Duration.ZERO, count));
             default -> flags.refuse("auto-compaction-mode", "expected periodic or revision");
         }
+    }
+
+    /// etcd takes a duration for as many revisions as it has nanoseconds.
+    private static long revisions(String text) {
+        return text.matches(".*[smh]") ? GoSyntax.duration(text).toNanos() : GoSyntax.number(text);
     }
 
     private void retain(String flag, Duration age, long revisions) {

@@ -29,15 +29,42 @@ record Url(boolean tls, String host, int port) {
         return Arrays.stream(text.split(",", -1)).map(Url::parse).toList();
     }
 
-    /// Parses the URLs of one listener, and drops those that another one covers.
+    /// Parses the URLs of one listener.
     static List<Url> parseListener(String text) {
-        List<Url> urls = parseAll(text).stream().map(Url::bound).distinct().toList();
-        Url first = urls.getFirst();
-        if (urls.stream().anyMatch(url -> url.tls != first.tls || url.port != first.port)) {
+        List<Url> urls = parseListeners(text);
+        if (!urls.stream().allMatch(urls.getFirst()::differsOnlyInHost)) {
             throw new IllegalArgumentException(
                     "all URLs must have the same scheme and port; remove the others");
         }
-        return urls.stream().filter(Url::isWildcard).findFirst().map(List::of).orElse(urls);
+        return urls;
+    }
+
+    /// Parses URLs to listen on, and drops those that another one covers.
+    static List<Url> parseListeners(String text) {
+        List<Url> urls = parseAll(text).stream().map(Url::bound).toList();
+        for (Url url : urls) {
+            if (url.port != 0
+                    && urls.stream().anyMatch(it -> it.tls != url.tls && it.covers(url))) {
+                throw new IllegalArgumentException(
+                        url.address() + " cannot serve both http and https; give one another port");
+            }
+        }
+        return urls.stream().map(url -> url.widest(urls)).distinct().toList();
+    }
+
+    private Url widest(List<Url> urls) {
+        return urls.stream()
+                .filter(it -> it.isWildcard() && differsOnlyInHost(it))
+                .findFirst()
+                .orElse(this);
+    }
+
+    private boolean covers(Url other) {
+        return port == other.port && (isWildcard() || host.equals(other.host));
+    }
+
+    boolean differsOnlyInHost(Url other) {
+        return tls == other.tls && port == other.port;
     }
 
     private Url bound() {

@@ -50,8 +50,9 @@ public final class Foreground {
     /// Runs the server until it fails or the process is told to stop.
     ///
     /// @param file the configuration file, for the banner
+    /// @param hints further lines of the banner
     /// @return the exit code of a failure
-    public int run(Settings settings, Optional<Path> file) {
+    public int run(Settings settings, Optional<Path> file, String... hints) {
         Server server = new Server(Concord::open, EndpointProvider.linked());
         ShutdownHook hook = ShutdownHook.stopping(server, settings, terminal);
         String reason;
@@ -59,7 +60,7 @@ public final class Foreground {
         try {
             checkOwner(settings.get(Settings.DATA_DIR));
             Server.Started started = server.start(settings);
-            banner(started.settings(), file, started.addresses());
+            banner(started.settings(), file, started.addresses(), hints);
             if (!notifySocket.isEmpty()) {
                 Systemd.ready(notifySocket);
             }
@@ -96,7 +97,8 @@ public final class Foreground {
         }
     }
 
-    private void banner(Settings settings, Optional<Path> file, List<String> addresses) {
+    private void banner(
+            Settings settings, Optional<Path> file, List<String> addresses, String... hints) {
         List<String> lines = new ArrayList<>();
         lines.add(
                 "Concord "
@@ -113,6 +115,7 @@ public final class Foreground {
                 .filter(console -> console.isEnabled(settings))
                 .flatMap(_ -> addresses.stream().filter(it -> it.startsWith("http")).findFirst())
                 .ifPresent(address -> lines.add("  console  " + address + ConsoleProvider.PATH));
+        lines.addAll(List.of(hints));
         lines.add("  stop     Ctrl+C, or SIGTERM to process " + ProcessHandle.current().pid());
         terminal.tell(String.join("\n", lines));
     }

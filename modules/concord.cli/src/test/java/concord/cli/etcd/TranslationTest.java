@@ -84,6 +84,15 @@ class TranslationTest {
                     --quota-backend-bytes 0x200000 | limits.store-max-bytes=2097152B
                     --max-txn-ops 1_000 | etcd.max-txn-ops=1000 batch.max=3000
                     --max-request-bytes 33554432 | limits.value-max-bytes=33554432B
+                    -- | metrics.etcd-names=true etcd.lease-min-ttl=1500ms
+                    --election-timeout 5000 | etcd.lease-min-ttl=7500ms
+                    -auto-compaction-retention 1h -auto-compaction-mode revision | history.revisions=100000000
+                    $TLS --listen-client-urls https://a:1,http://b:1 | etcd.urls=https://a:1,http://b:1
+                    $TLS --listen-client-http-urls https://h:2 | etcd.urls=https://h:1,https://h:2
+                    --listen-metrics-urls https://a:1 --auto-tls | etcd.urls=http://127.0.0.1:2379
+                    $TLS --tls-min-version TLS1.3 | etcd.tls.min-version=1.3
+                    $TLS --cipher-suites A1305,B1305_SHA256 | etcd.tls.cipher-suites=A1305_SHA256,B1305_SHA256
+                    $TLS --client-cert-allowed-hostname h | etcd.tls.allowed-hosts=h
                     --auth-token-ttl 7 | etcd.token-ttl=7s
                     --auth-token jwt,sign-method=RS256,ttl=2s | etcd.token-ttl=2000ms
                     --force-new-cluster=F --proxy off --discovery= | node.id=default
@@ -103,14 +112,13 @@ class TranslationTest {
                     --debug=yes | expected true or false
                     --watch-progress-notify-interval 5 | expected a duration
                     --listen-client-urls unix:///s | Unix sockets
-                    --listen-client-urls https://a:1,http://b:1 | same scheme and port
-                    --listen-client-urls https://a:1 --auto-tls | --cert-file: required
+                    --listen-client-urls https://a:1,http://0.0.0.0:1 | both http and https
+                    --listen-client-urls https://a:1 --client-cert-auth --auto-tls | --cert-file: required
                     $TLS --client-cert-auth | --trusted-ca-file: required
                     $TLS --client-crl-file crl | --client-crl-file: not supported
-                    $TLS --tls-min-version TLS1.3 | --tls-min-version: not supported
                     $PAIR --listen-peer-urls https://a:1 | scheme of --listen-peer-urls
                     $PAIR --name c | no member named c
-                    --listen-metrics-urls https://a:1 | no TLS
+                    --listen-metrics-urls https://a:1 | --cert-file: required
                     --force-new-cluster | concord cluster recover
                     --discovery-srv example.com | --initial-cluster
                     """)
@@ -125,11 +133,20 @@ class TranslationTest {
                 """
                 etcd.host=127.0.0.1,192.0.2.1 etcd.advertise=https://192.0.2.1:2379
                 etcd.tls.cert=server.crt etcd.tls.key=server.key etcd.tls.client-auth=required
-                raft.tls.cert=peer.crt raft.tls.key=peer.key raft.tls.ca=ca.crt metrics.port=2381
+                raft.tls.cert=peer.crt raft.tls.key=peer.key raft.tls.ca=ca.crt
+                etcd.metrics-urls=http://127.0.0.1:2381
                 """);
         assertEquals(
                 List.of("--experimental-initial-corrupt-check", "--snapshot-count"),
                 kubeadm.flags().ignored());
+    }
+
+    @Test
+    void peersGetTheOptionsOfTls() {
+        translate(KUBEADM + "--peer-cert-allowed-cn p --tls-min-version TLS1.3", Map.of())
+                .assertHas("raft.tls.allowed-cn=p raft.tls.min-version=1.3");
+        translate(KUBEADM + "--peer-client-cert-file c --peer-client-key-file k", Map.of())
+                .assertHas("raft.tls.client-cert=c raft.tls.client-key=k");
     }
 
     @Test
@@ -195,10 +212,10 @@ class TranslationTest {
         read.assertHas("data.dir=a.etcd etcd.tls.cert=c etcd.progress-interval=5000ms");
         assertEquals(List.of("--data-dir"), read.flags().ignored());
 
-        Files.writeString(file, Files.readString(file) + "  allowed-cn: [x]\n");
-        assertRefused(
-                translate("--", environment).flags(),
-                ":9 client-transport-security.allowed-cn: not supported");
+        Files.writeString(file, Files.readString(file) + "  allowed-cn: [x, y]\nname: b\n");
+        Translated repeated = translate("--", environment);
+        repeated.assertHas("etcd.tls.allowed-cn=x,y node.id=b");
+        assertEquals(List.of(file + ":1 name"), repeated.flags().ignored());
     }
 
     @Test

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.image.Image;
+import concord.testkit.FreePorts;
 import concord.testkit.ServerProcess;
+import concord.testkit.ShellExample;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +48,7 @@ class EtcdLauncherIT {
     @Test
     void theVersionBeginsAsEtcdsDoes() {
         ServerProcess.End end = etcd(Map.of(), "-version").end();
-        assertTrue(end.out().startsWith("etcd Version: 3.5.21\nConcord "), end::toString);
+        assertTrue(end.out().startsWith("etcd Version: 3.5.28\nConcord "), end::toString);
     }
 
     @Test
@@ -90,6 +92,40 @@ class EtcdLauncherIT {
             var anonymous = assertThrows(AssertionError.class, () -> etcdctl.run("get k"));
             assertTrue(anonymous.toString().contains("user name is empty"), anonymous::toString);
         }
+    }
+
+    @Test
+    @Tag("system")
+    void servesEachUrlWithItsSchemeAndLeavesMetricsOpen() throws Exception {
+        List<Integer> ports = FreePorts.find(3);
+        String secure = "https://127.0.0.1:" + ports.get(0);
+        List<String> metrics =
+                List.of("http://127.0.0.1:" + ports.get(1), "https://127.0.0.1:" + ports.get(2));
+        String flags =
+                "--auto-tls --tls-min-version TLS1.3 --listen-client-urls http://127.0.0.1:0,%s --listen-metrics-urls %s"
+                        .formatted(secure, String.join(",", metrics));
+        try (ServerProcess server = etcd(Map.of(), flags)) {
+            assertTrue(server.banner().contains("CONCORD_HTTP_PORT"));
+            Etcdctl plain = new Etcdctl(directory, "--endpoints " + server.address());
+            plain.run("user add --no-password root");
+            plain.run("user grant-role root root");
+            new Etcdctl(
+                            directory,
+                            "--insecure-transport=false --insecure-skip-tls-verify --endpoints "
+                                    + secure)
+                    .run("auth enable");
+            assertTrue(curl(secure + "/metrics").contains("\netcd_server_has_leader 1\n"));
+            assertEquals("35\n", curl("--tls-max 1.2 " + secure + "; echo $?"));
+            for (String url : metrics) {
+                assertTrue(curl(url + "/metrics").contains("\netcd_server_has_leader 1\n"));
+                assertEquals("ok\n", curl(url + "/readyz"));
+                assertTrue(curl("-d {} " + url + "/v3/kv/range").contains("no route"));
+            }
+        }
+    }
+
+    private String curl(String arguments) throws Exception {
+        return ShellExample.run("curl -k " + arguments, directory);
     }
 
     @Test
