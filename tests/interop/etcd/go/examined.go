@@ -82,6 +82,7 @@ func newExaminedClusterV3(t testing.TB, cfg *ClusterConfig) *ClusterV3 {
 			clientMaxCallSendMsgSize: cfg.ClientMaxCallSendMsgSize,
 			clientMaxCallRecvMsgSize: cfg.ClientMaxCallRecvMsgSize,
 		}
+		m.ElectionTicks = int(500 * time.Millisecond / tickDuration) // the timeout in server.sh
 		m.Name = fmt.Sprintf("%d%05d%05d", i, os.Getpid(), len(examinedMembers))
 		m.ClientURLs = types.MustNewURLs([]string{schemeOf(cfg) + "://" + address})
 		examinedMembers[m] = &examinedMember{dir: dir + "/cluster", index: i, address: address}
