@@ -1,0 +1,164 @@
+package concord.system.manual;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.client.Client;
+import concord.core.Concord;
+import concord.core.Settings;
+import concord.core.Watch;
+import concord.core.Watcher;
+import concord.image.Image;
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
+import concord.testkit.ServerProcess;
+import concord.testkit.ShellExample;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the proxy configurations of `docs/deployment.md`, changing only addresses and paths.
+@Tag("system")
+class ProxiesIT {
+
+    private static final String NGINX =
+            """
+            daemon off; master_process off; pid pid; events {}
+            http {
+                access_log off; client_body_temp_path t; proxy_temp_path t;
+                fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
+                include proxy.conf;
+            }
+            """;
+
+    private static final String RAW = " -H 'Content-Type: application/octet-stream'";
+
+    @TempDir Path directory;
+    private final List<Integer> ports = FreePorts.find(2);
+    private final String front = "https://127.0.0.1:" + ports.getFirst();
+    private final String curl = "curl -Sf --cacert concord.pem " + front;
+    private Concord member;
+
+    @BeforeEach
+    void open() throws Exception {
+        member =
+                Concord.inMemory(
+                        Settings.parse(
+                                Map.of(
+                                        "http.port",
+                                        "0",
+                                        "etcd.port",
+                                        "0",
+                                        "metrics.enabled",
+                                        "false",
+                                        "data.dir",
+                                        directory.resolve("data").toString())));
+        run(
+                "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=proxy -addext subjectAltName=IP:127.0.0.1 -out concord.pem -keyout concord.pem.key");
+    }
+
+    @AfterEach
+    void close() {
+        member.close();
+    }
+
+    @Test
+    void nginx() throws Exception {
+        Files.writeString(directory.resolve("nginx.conf"), NGINX);
+        try (var _ = start("nginx", "-e stderr -p . -c nginx.conf")) {
+            servesHttp();
+            servesGrpc();
+            run(curl + "/concord/api/v1/kv/%2Fprefixed -X PUT -d v" + RAW);
+            assertTrue(member.store().get("/prefixed").isPresent());
+        }
+    }
+
+    @Test
+    void haproxy() throws Exception {
+        Files.writeString(
+                directory.resolve("stats.conf"),
+                "listen stats\n bind unix@stats\n mode http\n stats uri /\n");
+        try (var _ = start("haproxy", "-db -f proxy.conf -f stats.conf")) {
+            // A server counts as up until its first check has failed.
+            run(
+                    "for i in $(seq 600); do curl --unix-socket stats 'http://localhost/;csv' >csv; [ $(grep -c L7OK csv) = 2 ] && exit; sleep 0.1; done; cat csv; false");
+            servesHttp();
+            servesGrpc();
+            assertEquals(
+                    "OK\n",
+                    run(
+                            "etcdctl --command-timeout 1m --endpoints 127.0.0.1:"
+                                    + ports.getLast()
+                                    + " put k v"));
+        }
+    }
+
+    private ServerProcess start(String proxy, String options) throws Exception {
+        String page = Files.readString(Image.ROOT.resolve("docs/deployment.md"));
+        List<String> back =
+                member.serve().stream().map(it -> URI.create(it).getAuthority()).toList();
+        Map<String, String> here =
+                Map.of(
+                        "*:443",
+                        "127.0.0.1:" + ports.getFirst(),
+                        "*:2379",
+                        "127.0.0.1:" + ports.getLast(),
+                        "10.0.0.1:4000",
+                        back.getFirst(),
+                        "10.0.0.1:2379",
+                        back.getLast(),
+                        "/etc/ssl/private",
+                        directory.toString());
+        String block = page.split("```" + proxy, 2)[1].split("```", 2)[0];
+        Files.writeString(
+                directory.resolve("proxy.conf"),
+                Pattern.compile("[*\\d.]+:\\d+|/etc/ssl/private")
+                        .matcher(block)
+                        .replaceAll(it -> requireNonNull(here.get(it.group()), it.group())));
+        return ServerProcess.start(
+                new ProcessBuilder((proxy + " " + options).split(" "))
+                        .directory(directory.toFile()));
+    }
+
+    private void servesHttp() throws Exception {
+        run(curl + "/console/ --retry 60 --retry-delay 1 --retry-connrefused");
+        byte[] value = new byte[10 << 20]; // two make a backup that is larger than any value
+        new Random(1).nextBytes(value);
+        Files.write(directory.resolve("value"), value);
+        run(curl + "/api/v1/kv/%2Fa -T value" + RAW);
+        run(curl + "/api/v1/kv/b -T value --http1.1" + RAW);
+        run(curl + "/api/v1/backups -X POST -H 'Accept: application/octet-stream' -o backup");
+        assertTrue(member.store().delete("/a").existed());
+        run(curl + "/api/v1/backups/restore -X POST -T backup" + RAW);
+        assertTrue(member.store().delete("/a").existed());
+    }
+
+    private void servesGrpc() {
+        try (Client client =
+                Client.builder(front)
+                        .authority(directory.resolve("concord.pem"))
+                        .timeout(Await.PATIENCE)
+                        .connect()) {
+            client.backups().restore(directory.resolve("backup"));
+            assertEquals(10 << 20, client.store().get("/a").orElseThrow().value().length());
+            try (Watcher watcher = client.store().watch(Watch.key("w"))) {
+                client.store().put("w", 1);
+                assertTrue(watcher.poll(Await.PATIENCE).isPresent());
+            }
+        }
+    }
+
+    private String run(String command) throws Exception {
+        return ShellExample.run(command, directory);
+    }
+}
