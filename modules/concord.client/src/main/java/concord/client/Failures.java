@@ -54,7 +54,8 @@ final class Failures {
             case UNIMPLEMENTED ->
                     new ConcordException.InvalidRequest(
                             "the server does not implement this call; check that it is a Concord"
-                                    + " server and not older than the client: "
+                                    + " server, not older than the client, and that any proxy"
+                                    + " reaches it over HTTP/2: "
                                     + message);
             default -> new ConcordException.Internal(code + ": " + message, cause);
         };

@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 final class Node {
 
     /// The version of etcd whose behaviour is served. Clients enable features by it.
-    static final String ETCD_VERSION = "3.5.21";
+    static final String ETCD_VERSION = "3.5.28";
 
     private static final long STATUS_MAX_AGE_NANOS = 20_000_000;
 
