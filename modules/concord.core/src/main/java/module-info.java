@@ -24,6 +24,7 @@ module concord.core {
     exports concord.core.face to
             concord.client,
             concord.etcd,
+            concord.raft,
             concord.telemetry;
     exports concord.core.file to
             concord.audit,
@@ -36,6 +37,7 @@ module concord.core {
     exports concord.core.request to
             concord.client,
             concord.etcd,
+            concord.raft,
             concord.telemetry;
     exports concord.core.spi;
     exports concord.core.value to

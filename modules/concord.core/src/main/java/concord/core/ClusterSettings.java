@@ -37,6 +37,16 @@ public final class ClusterSettings {
                             + " member that opens no port",
                     "The members of the cluster, including this one.");
 
+    /// `cluster.initial-only`: whether the data directory knows the cluster better than the
+    /// settings.
+    public static final Setting<Boolean> INITIAL_ONLY =
+            Setting.flag(
+                    "cluster.initial-only",
+                    false,
+                    "Whether only founding a cluster needs cluster.name, and only the first start"
+                            + " cluster.members, as in etcd. A standalone member then opens its"
+                            + " Raft port on etcdctl member add.");
+
     /// `cluster.discovery`: the source of the other members' addresses.
     public static final Setting<Discovery> DISCOVERY =
             Setting.choice(

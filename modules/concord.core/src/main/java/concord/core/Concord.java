@@ -163,7 +163,7 @@ public final class Concord implements AutoCloseable {
     /// the history is compacted.
     ///
     /// @param settings the member's usual settings
-    /// @param lost the names of all other members of the old cluster
+    /// @param lost the names of all other members of the old cluster, or just `*` for all of them
     /// @throws ConcordException.InvalidRequest if these are not the other members
     /// @throws ConcordException.ConditionFailed if one of them may still be running
     /// @throws ConcordException.OpenFailed if the data cannot be used

@@ -59,10 +59,10 @@ final class Announcer implements AutoCloseable {
 
     private boolean announce(byte[] content) {
         try {
-            Attribute stored = node.attribute(name(node.id()), Consistency.EVENTUAL);
+            Attribute stored = node.attribute(name(node.name()), Consistency.EVENTUAL);
             boolean isCurrent =
                     Arrays.equals(stored.value().bytes(), content)
-                            || node.replace(name(node.id()), stored, content);
+                            || node.replace(name(node.name()), stored, content);
             if (isCurrent) {
                 announced.countDown();
             }
@@ -74,15 +74,15 @@ final class Announcer implements AutoCloseable {
     }
 
     /// The client URLs of any member; none if it has never opened its etcd port.
-    List<String> urlsOf(long member) {
+    List<String> urlsOf(String member) {
         byte[] urls = node.attribute(name(member), Consistency.EVENTUAL).value().bytes();
         return urls.length == 0
                 ? List.of()
                 : List.of(new String(urls, StandardCharsets.UTF_8).split(","));
     }
 
-    private static String name(long member) {
-        return "etcd/member/" + Long.toHexString(member);
+    private String name(String member) {
+        return "etcd/member/" + Long.toHexString(node.hashOf(member));
     }
 
     /// Waits for the first announcement, before which nothing is served. The port is not ready

@@ -1,31 +1,37 @@
 package concord.etcd;
 
 import com.google.protobuf.Message;
-import concord.core.Cluster;
 import concord.core.ClusterSettings;
+import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.Member;
 import concord.core.Role;
 import concord.core.Settings;
-import concord.etcd.pb.Empty;
+import concord.core.request.ProtocolRequest;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
 import concord.etcd.pb.MemberAddRequest;
+import concord.etcd.pb.MemberAddResponse;
 import concord.etcd.pb.MemberId;
 import concord.etcd.pb.MemberInfo;
+import concord.etcd.pb.MemberListRequest;
 import concord.etcd.pb.MemberListResponse;
+import concord.etcd.pb.MemberUpdateRequest;
 import concord.etcd.pb.MoveLeaderRequest;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Membership.
 final class ClusterService {
 
+    private static final Pattern PEER_URL = Pattern.compile("(https?://)([^/@\\s]+:\\d{1,5})");
+
     private final Node node;
     private final Announcer announcer;
     private final Settings settings;
-
-    /// Clients ask for the list to find another member, so it is also served without a leader.
-    private volatile List<Member> lastKnown = List.of();
 
     ClusterService(Node node, Announcer announcer) {
         this.node = node;
@@ -35,14 +41,14 @@ final class ClusterService {
 
     void addTo(RpcTable table) {
         table.service("etcdserverpb.Cluster", "cluster/member/")
-                .unary(
-                        "MemberList",
-                        "list",
-                        Empty.getDefaultInstance(),
-                        (client, ignored) -> list(client))
+                .unary("MemberList", "list", MemberListRequest.getDefaultInstance(), this::list)
                 .unary("MemberAdd", "add", MemberAddRequest.getDefaultInstance(), this::add)
                 .unary("MemberRemove", "remove", MemberId.getDefaultInstance(), this::remove)
-                .unary("MemberUpdate", "update", MemberId.getDefaultInstance(), this::update)
+                .unary(
+                        "MemberUpdate",
+                        "update",
+                        MemberUpdateRequest.getDefaultInstance(),
+                        this::update)
                 .unary("MemberPromote", "promote", MemberId.getDefaultInstance(), this::promote);
         table.service("etcdserverpb.Maintenance", "maintenance/")
                 .unary(
@@ -52,97 +58,134 @@ final class ClusterService {
                         this::moveLeader);
     }
 
-    private Message list(Client client) {
+    /// Clients ask for the list to find another member, so it is also served without a leader.
+    private Message list(Client client, MemberListRequest request) {
         client.requireUser();
-        List<Member> members = lastKnown;
-        if (members.isEmpty() || node.hasLeader()) {
-            node.revision(Consistency.LEADER); // waits for the newest announcements
-            client.requireUser();
-            members = node.concord().cluster().members();
-        }
-        return response(members);
+        Consistency weak = node.hasLeader() ? Consistency.LEADER : Consistency.EVENTUAL;
+        List<Seat> seats = node.seats(request.getLinearizable() ? Consistency.STRONG : weak);
+        client.requireUser();
+        return response(seats);
     }
 
-    private Message response(List<Member> members) {
-        lastKnown = members;
-        var response = MemberListResponse.newBuilder().setHeader(node.header(0));
-        for (Member member : members) {
-            long id = node.idOf(member.id());
-            response.addMembers(
-                    MemberInfo.newBuilder()
-                            .setID(id)
-                            .setName(member.id())
-                            .setIsLearner(member.role() == Role.LEARNER)
-                            .addAllPeerURLs(peerUrls(member))
-                            .addAllClientURLs(announcer.urlsOf(id)));
-        }
-        return response.build();
+    private MemberListResponse response(List<Seat> seats) {
+        return MemberListResponse.newBuilder()
+                .setHeader(node.header(0))
+                .addAllMembers(
+                        seats.stream()
+                                .sorted(Comparator.comparing(Seat::name))
+                                .map(this::info)
+                                .toList())
+                .build();
     }
 
-    /// A standalone member shows the address that it would have in a cluster.
-    private List<String> peerUrls(Member member) {
+    private MemberInfo info(Seat seat) {
+        return MemberInfo.newBuilder()
+                .setID(node.idOf(seat))
+                .setName(seat.name())
+                .setIsLearner(!seat.votes())
+                .addPeerURLs(scheme() + address(seat))
+                .addAllClientURLs(announcer.urlsOf(seat.name()))
+                .build();
+    }
+
+    private String scheme() {
         boolean hasSecretTls =
                 settings.get(ClusterSettings.AUTOPILOT)
                         && !settings.get(ClusterSettings.SECRET).isEmpty();
         boolean hasCertificate = !settings.get(ClusterSettings.TLS_CERT).toString().isEmpty();
-        String scheme = hasSecretTls || hasCertificate ? "https://" : "http://";
-        return Stream.of(
-                        member.address(),
-                        settings.get(ClusterSettings.ADVERTISE),
-                        settings.get(ClusterSettings.HOST)
-                                + ":"
-                                + settings.get(ClusterSettings.PORT))
+        return hasSecretTls || hasCertificate ? "https://" : "http://";
+    }
+
+    /// A standalone member shows the address that it would have in a cluster.
+    private String address(Seat seat) {
+        String host = settings.get(ClusterSettings.HOST);
+        return Stream.of(seat.address(), settings.get(ClusterSettings.ADVERTISE))
                 .filter(it -> !it.isEmpty())
-                .limit(1)
-                .map(it -> scheme + it)
-                .toList();
+                .findFirst()
+                .orElse(
+                        (host.contains(":") ? "[" + host + "]" : host)
+                                + ":"
+                                + settings.get(ClusterSettings.PORT));
     }
 
-    private Member find(Client client, long id, EtcdError missing) {
-        return find(client.access().cluster().members(), id, missing);
+    /// A member has one address, that of its first URL.
+    private String address(List<String> urls) {
+        Matcher url = PEER_URL.matcher(urls.isEmpty() ? "" : urls.getFirst().strip());
+        EtcdError.BAD_URLS.throwIf(!url.matches());
+        if (!url.group(1).equals(scheme())) {
+            throw new ConcordException.InvalidRequest(
+                    "the peer URL "
+                            + url.group()
+                            + " must begin with "
+                            + scheme()
+                            + ", as those of all members do");
+        }
+        return url.group(2);
     }
 
-    private Member find(List<Member> members, long id, EtcdError missing) {
-        return members.stream()
-                .filter(it -> node.idOf(it.id()) == id)
+    private static List<Seat> seats(Client client) {
+        return client.ask(new ProtocolRequest.ListSeats());
+    }
+
+    private Seat find(List<Seat> seats, long id, EtcdError missing) {
+        return seats.stream()
+                .filter(it -> node.idOf(it) == id)
                 .findFirst()
                 .orElseThrow(missing::exception);
     }
 
+    private MemberListResponse change(Client client, Seating.Change change, Seat seat) {
+        client.ask(new ProtocolRequest.ChangeSeat(change, seat));
+        return response(node.seats(Consistency.LEADER));
+    }
+
     private Message add(Client client, MemberAddRequest request) {
+        long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        Seat seat = new Seat(id, "", address(request.getPeerURLsList()), !request.getIsLearner());
+        List<Seat> before = seats(client);
         EtcdError.PEER_URL_EXISTS.throwIf(
-                client.access().cluster().members().stream()
-                        .anyMatch(it ->
-                                !Collections.disjoint(peerUrls(it), request.getPeerURLsList())));
-        throw EtcdError.unsupported(
-                "adding a member before it runs", "start it, then run 'concord cluster add'");
+                before.stream().map(this::address).anyMatch(seat.address()::equals));
+        long learners = before.stream().filter(it -> !it.votes()).count();
+        EtcdError.TOO_MANY_LEARNERS.throwIf(
+                !seat.votes() && learners >= settings.get(EtcdSettings.MAX_LEARNERS));
+        MemberListResponse after = change(client, Seating.Change.RESERVE, seat);
+        return MemberAddResponse.newBuilder()
+                .setHeader(after.getHeader())
+                .setMember(info(seat))
+                .addAllMembers(after.getMembersList())
+                .build();
     }
 
     private Message remove(Client client, MemberId request) {
-        Cluster cluster = client.access().cluster();
-        List<Member> before = cluster.members(); // a member that removes itself cannot ask later
-        String name = find(before, request.getID(), EtcdError.MEMBER_NOT_FOUND).id();
-        cluster.remove(name);
-        return response(before.stream().filter(it -> !it.id().equals(name)).toList());
+        List<Seat> before = seats(client);
+        Seat seat = find(before, request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        if (seat.isVacant()) {
+            return change(client, Seating.Change.CANCEL, seat);
+        }
+        // First, because a member that removes itself cannot ask later.
+        Message after = response(before.stream().filter(it -> !it.equals(seat)).toList());
+        client.access().cluster().remove(seat.name());
+        return after;
     }
 
-    private Message update(Client client, MemberId request) {
-        find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
-        throw EtcdError.unsupported("changing peer URLs", "run 'concord cluster replace'");
+    private Message update(Client client, MemberUpdateRequest request) {
+        String address = address(request.getPeerURLsList());
+        Seat seat = find(seats(client), request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        return change(client, Seating.Change.MOVE, seat.at(address));
     }
 
     private Message promote(Client client, MemberId request) {
-        Member member = find(client, request.getID(), EtcdError.MEMBER_NOT_FOUND);
-        EtcdError.NOT_LEARNER.throwIf(member.role() != Role.LEARNER);
-        throw EtcdError.unsupported("promoting a learner", "raise cluster.voters");
+        Seat seat = find(seats(client), request.getID(), EtcdError.MEMBER_NOT_FOUND);
+        EtcdError.NOT_LEARNER.throwIf(seat.votes());
+        return change(client, Seating.Change.PROMOTE, seat);
     }
 
     private Message moveLeader(Client client, MoveLeaderRequest request) {
         EtcdError.NOT_LEADER.throwIf(client.access().status().role() != Role.LEADER);
         if (request.getTargetID() != node.id()) {
-            Member target = find(client, request.getTargetID(), EtcdError.BAD_TRANSFEREE);
-            EtcdError.BAD_TRANSFEREE.throwIf(target.role() == Role.LEARNER);
-            client.access().cluster().transfer(target.id());
+            Seat target = find(seats(client), request.getTargetID(), EtcdError.BAD_TRANSFEREE);
+            EtcdError.BAD_TRANSFEREE.throwIf(target.isVacant() || !target.votes());
+            client.access().cluster().transfer(target.name());
         }
         return node.acknowledged();
     }

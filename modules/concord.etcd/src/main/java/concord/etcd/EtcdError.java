@@ -25,6 +25,11 @@ enum EtcdError {
     MEMBER_NOT_FOUND(Code.NOT_FOUND, "member not found"),
     PEER_URL_EXISTS(Code.FAILED_PRECONDITION, "Peer URLs already exists"),
     NOT_LEARNER(Code.FAILED_PRECONDITION, "can only promote a learner member"),
+    LEARNER_NOT_READY(
+            Code.FAILED_PRECONDITION,
+            "can only promote a learner member which is in sync with leader"),
+    TOO_MANY_LEARNERS(Code.FAILED_PRECONDITION, "too many learner members in cluster"),
+    BAD_URLS(Code.INVALID_ARGUMENT, "given member URLs are invalid"),
     NOT_LEADER(Code.FAILED_PRECONDITION, "not leader"),
     BAD_TRANSFEREE(Code.FAILED_PRECONDITION, "bad leader transferee"),
     UNHEALTHY(Code.UNAVAILABLE, "unhealthy cluster"),
@@ -100,7 +105,13 @@ enum EtcdError {
                             message.startsWith("unhealthy cluster")
                                     ? UNHEALTHY
                                     : isFull(message) ? NO_SPACE : hasLeader ? null : TIMED_OUT;
-                    case INVALID_KEY, CONDITION_FAILED, BATCH_TOO_LARGE, INTERNAL -> null;
+                    case CONDITION_FAILED ->
+                            message.startsWith("no learner at")
+                                    ? LEARNER_NOT_READY
+                                    : message.startsWith("another member has the address")
+                                            ? PEER_URL_EXISTS
+                                            : null;
+                    case INVALID_KEY, BATCH_TOO_LARGE, INTERNAL -> null;
                 };
         return error == null ? e : error.exception();
     }

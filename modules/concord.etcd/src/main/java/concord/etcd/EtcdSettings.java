@@ -60,6 +60,14 @@ final class EtcdSettings {
                     100_000,
                     "The most operations in an etcd transaction. batch.max applies too.");
 
+    static final Setting<Integer> MAX_LEARNERS =
+            Setting.number(
+                    "etcd.max-learners",
+                    1,
+                    0,
+                    100,
+                    "The number of learners at which etcdctl member add refuses another.");
+
     static final Setting<Long> REQUEST_MAX_BYTES =
             Setting.size(
                     "etcd.request-max-bytes",
@@ -115,6 +123,7 @@ final class EtcdSettings {
                                     METRICS_URLS,
                                     ADVERTISE,
                                     MAX_TXN_OPS,
+                                    MAX_LEARNERS,
                                     REQUEST_MAX_BYTES,
                                     PROGRESS_INTERVAL,
                                     LEASE_MIN_TTL,

@@ -8,12 +8,14 @@ import concord.core.face.AccessFace;
 import concord.core.request.Attribute;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
+import concord.core.request.Seat;
 import concord.core.spi.Subject;
 import concord.core.value.Sha256;
 import concord.etcd.pb.Acknowledged;
 import concord.etcd.pb.ResponseHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /// The local member in etcd's terms: numeric ids, response headers and unrestricted access to
 /// state.
@@ -24,13 +26,12 @@ final class Node {
 
     private static final long STATUS_MAX_AGE_NANOS = 20_000_000;
 
-    private record Sample(Status status, long takenNanos) {}
+    private record Sample(Status status, long id, long takenNanos) {}
 
     private final Concord concord;
     private final AccessFace access;
     private final String cluster;
     private final long clusterId;
-    private final long id;
     private volatile Sample sample;
 
     Node(Concord concord) {
@@ -38,21 +39,42 @@ final class Node {
         this.access = (AccessFace) concord.access();
         this.cluster = concord.cluster().identity().id();
         this.clusterId = number(cluster);
-        this.sample = new Sample(concord.status(), System.nanoTime());
-        this.id = idOf(sample.status().node());
+        this.sample = take();
     }
 
     Concord concord() {
         return concord;
     }
 
+    /// A member that opens before it has caught up learns its id later.
     long id() {
-        return id;
+        return sample().id();
+    }
+
+    String name() {
+        return sample.status().node();
     }
 
     /// The id of a member of this cluster.
     long idOf(String name) {
+        return idOf(
+                seats(Consistency.EVENTUAL).stream()
+                        .filter(it -> it.name().equals(name))
+                        .findAny()
+                        .orElse(Seat.alone(name)));
+    }
+
+    long idOf(Seat seat) {
+        return seat.number() != 0 ? seat.number() : hashOf(seat.name());
+    }
+
+    /// The id of a member for which no seat was reserved.
+    long hashOf(String name) {
         return number(cluster + '/' + name);
+    }
+
+    List<Seat> seats(Consistency level) {
+        return ask(new ProtocolRequest.ListSeats(), level);
     }
 
     /// A stable positive number for a name.
@@ -62,26 +84,31 @@ final class Node {
     }
 
     /// A recent status. Asking the engine for every response would cost more than a read.
-    private Status status() {
+    private Sample sample() {
         Sample last = sample;
-        long now = System.nanoTime();
-        if (now - last.takenNanos() > STATUS_MAX_AGE_NANOS) {
-            last = new Sample(concord.status(), now);
+        if (System.nanoTime() - last.takenNanos() > STATUS_MAX_AGE_NANOS) {
+            last = take();
             sample = last;
         }
-        return last.status();
+        return last;
+    }
+
+    private Sample take() {
+        Status status = concord.status();
+        return new Sample(status, idOf(status.node()), System.nanoTime());
     }
 
     boolean hasLeader() {
-        return status().leader().isPresent() || concord.status().leader().isPresent();
+        return sample().status().leader().isPresent() || concord.status().leader().isPresent();
     }
 
     ResponseHeader header(long revision) {
+        Sample now = sample();
         return ResponseHeader.newBuilder()
                 .setClusterId(clusterId)
-                .setMemberId(id)
+                .setMemberId(now.id())
                 .setRevision(revision)
-                .setRaftTerm(Math.max(1, status().term()))
+                .setRaftTerm(Math.max(1, now.status().term()))
                 .build();
     }
 

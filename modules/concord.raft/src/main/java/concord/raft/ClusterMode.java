@@ -1,11 +1,11 @@
 package concord.raft;
 
-import concord.core.Cluster;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.Settings;
+import concord.core.request.Seat;
 import concord.core.spi.Surroundings;
 import concord.raft.commit.Router;
 import concord.raft.config.NetworkSettings;
@@ -26,6 +26,7 @@ import concord.raft.members.ClusterView;
 import concord.raft.members.LeadershipTransfer;
 import concord.raft.members.Membership;
 import concord.raft.members.RaftCluster;
+import concord.raft.members.Reception;
 import concord.raft.members.Removal;
 import concord.raft.members.RemovalDetector;
 import concord.raft.members.RemovalEvidence;
@@ -89,6 +90,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Decisions decisions = new Decisions();
     private volatile @Nullable Autopilot autopilot;
     private volatile @Nullable Enrolment enrolment;
+    private volatile @Nullable Reception reception;
     private volatile Roster roster = Roster.of("", null, addresses);
     private volatile @Nullable ClusterId id;
     private volatile String idText = "";
@@ -251,7 +253,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
             enrolment = new Enrolment(self, this, pilot, links, discovery, silence);
             autopilot = pilot;
         }
-        cluster = new RaftCluster(self.id(), membership, links, this, maintenance);
+        var desk =
+                new Reception(raft, membership, leadershipTransfer, member.common(), hasAutopilot);
+        reception = desk;
+        cluster = new RaftCluster(self.id(), membership, desk, links, this, maintenance);
         identify(joined);
     }
 
@@ -301,6 +306,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         router.watch();
         maintenance.tick();
         announcer.tick();
+        Optional.ofNullable(reception).ifPresent(Reception::tick);
         autopilot().ifPresent(Autopilot::tick);
         Optional.ofNullable(enrolment).ifPresent(Enrolment::tick);
     }
@@ -425,7 +431,13 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     @Override
-    public Cluster cluster() {
+    public List<Seat> seats() {
+        List<Seat> known = roster().seats();
+        return known.isEmpty() ? List.of(Seat.alone(self.id())) : known;
+    }
+
+    @Override
+    public RaftCluster cluster() {
         RaftCluster now = cluster;
         if (now == null) {
             throw new ConcordException.Unavailable("this member has not joined a cluster yet");

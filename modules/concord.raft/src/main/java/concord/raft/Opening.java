@@ -8,6 +8,7 @@ import concord.raft.members.ClusterMaintenance;
 import concord.raft.members.ClusterView;
 import concord.raft.peer.Peer;
 import concord.raft.read.ReadBarrier;
+import concord.raft.server.Lineup;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -105,6 +106,13 @@ final class Opening {
                 : "no leader has contacted " + self + " yet.";
     }
 
+    private boolean awaitsVote() {
+        return view.raft()
+                .configuration()
+                .filter(it -> Lineup.of(it).awaitsVote(self.id()))
+                .isPresent();
+    }
+
     /// Waits briefly.
     private boolean isServed() {
         if (caughtUp == null || caughtUp.isCompletedExceptionally()) {
@@ -114,7 +122,7 @@ final class Opening {
             caughtUp.get(50, TimeUnit.MILLISECONDS);
             // This member may be elected at any moment, and then needs the log time.
             view.otherLeader().map(maintenance::askClock).ifPresent(CompletableFuture::join);
-            if (announcer.isKnown() && view.isMember()) {
+            if (announcer.isKnown() && view.isMember() && !awaitsVote()) {
                 return true;
             }
             Thread.sleep(PAUSE_MILLIS);

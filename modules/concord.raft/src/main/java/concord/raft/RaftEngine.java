@@ -6,6 +6,8 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.Settings;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
 import concord.core.spi.Engine;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
@@ -28,6 +30,7 @@ import concord.raft.commit.InFlightBatches;
 import concord.raft.commit.TraceSteps;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.RaftSettings;
+import concord.raft.config.StoredCluster;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DiskGuard;
 import concord.raft.disk.DiskSpace;
@@ -36,6 +39,8 @@ import concord.raft.disk.TailRepair;
 import concord.raft.form.Capabilities;
 import concord.raft.form.CommonCapabilities;
 import concord.raft.heap.StartupHeapCheck;
+import concord.raft.members.Reception;
+import concord.raft.members.SoloCluster;
 import concord.raft.peer.Leadership;
 import concord.raft.read.AppliedIndex;
 import concord.raft.server.RaftMember;
@@ -43,8 +48,11 @@ import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -63,7 +71,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Fail-stop: an entry that cannot be applied or written stops the member. It then serves nothing,
 /// and reports the reason in [#status], in every error and to the observer.
-final class RaftEngine implements Engine, LogListener {
+final class RaftEngine implements Engine, Seating, LogListener {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(100);
@@ -89,7 +97,10 @@ final class RaftEngine implements Engine, LogListener {
     private final StartupHeapCheck startupHeap = new StartupHeapCheck();
     private final AppliedIndex applied;
     private final StateCheck check;
-    private final RaftMode mode;
+    private final Settings settings;
+    private final Surroundings surroundings;
+    private final RaftMode.Components components;
+    private volatile RaftMode mode;
     private final AtomicReference<@Nullable String> stopped = new AtomicReference<>();
     private volatile ConcordException.@Nullable OpenFailed refusedStart;
     private final ExecutorService completer =
@@ -151,7 +162,9 @@ final class RaftEngine implements Engine, LogListener {
                         observer);
         this.applied = new AppliedIndex(readCompleter);
         this.check = new StateCheck(machine);
-        var components =
+        this.settings = settings;
+        this.surroundings = surroundings;
+        this.components =
                 new RaftMode.Components(
                         committer,
                         logMachine,
@@ -428,6 +441,80 @@ final class RaftEngine implements Engine, LogListener {
     @Override
     public Cluster cluster() {
         return mode.cluster();
+    }
+
+    @Override
+    public List<Seat> seats() {
+        return mode.seats();
+    }
+
+    @Override
+    public void change(Change change, Seat seat) {
+        Reception.newcomer(seat); // a wrong address opens no port
+        networked().cluster().change(change, seat);
+    }
+
+    /// Makes a standalone member a cluster of one.
+    private ClusterMode networked() {
+        closing.lock();
+        try {
+            String why = stopped.get();
+            if (why != null) {
+                throw new ConcordException.Unavailable(why);
+            }
+            if (mode instanceof ClusterMode cluster) {
+                return cluster;
+            }
+            if (!settings.get(ClusterSettings.INITIAL_ONLY)) {
+                throw SoloCluster.alone();
+            }
+            // On that thread, no caller's interrupt can close a file, and no purge runs meanwhile.
+            ClusterMode cluster = CompletableFuture.supplyAsync(this::openPort, maintenance).join();
+            cluster.awaitReady(stopped::get);
+            return cluster;
+        } catch (CompletionException e) {
+            throw new ConcordException.ConditionFailed(
+                    "member "
+                            + node
+                            + " cannot open its Raft port: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+        } finally {
+            closing.unlock();
+        }
+    }
+
+    /// Hands the log to Ratis, and keeps the state. Callers wait as they do for an election, and
+    /// the batches in flight are resent. Wrong settings or a port in use change nothing.
+    private ClusterMode openPort() {
+        Settings networked = StoredCluster.networked(settings, Optional.empty());
+        ClusterMode cluster;
+        try {
+            cluster = new ClusterMode(networked, surroundings, directory, components);
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+        committer.disconnect();
+        mode.close();
+        mode = cluster;
+        try {
+            snapshots.keep(NetworkSettings.keptLogBytes(networked));
+            snapshots.abandon();
+            StoredCluster.found(networked, directory);
+            String why = stopped.get();
+            if (why != null) { // after a failed sync, only a new start may read the log
+                throw new IOException(why);
+            }
+            cluster.start();
+            cluster.started();
+            return cluster;
+        } catch (IOException | RuntimeException | Error e) {
+            onFailed(
+                    "this member could not become a cluster ("
+                            + e.getMessage()
+                            + "). Nothing that was acknowledged is lost; start it again",
+                    e);
+            throw new CompletionException(e);
+        }
     }
 
     @Override

@@ -11,9 +11,11 @@ import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.raft.config.ClusterName;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
+import concord.raft.config.StoredCluster;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.RestoredDirectory;
 import concord.raft.form.Capabilities;
@@ -45,12 +47,12 @@ public final class RaftEngineProvider implements EngineProvider {
     @Override
     public Settings complete(Settings settings) {
         NetworkSettings.requireConsistent(settings);
-        if (!settings.get(ClusterSettings.AUTOPILOT)) {
-            return settings;
-        }
         Path root = settings.get(Settings.DATA_DIR);
         try {
-            return OwnIdentity.complete(settings, DataDirectory.owner(root));
+            Settings named = ClusterName.complete(settings);
+            return settings.get(ClusterSettings.AUTOPILOT)
+                    ? OwnIdentity.complete(named, DataDirectory.owner(root))
+                    : named;
         } catch (IOException | ConcordException e) {
             throw openFailed("the data in " + root + " cannot be opened", e);
         }
@@ -69,7 +71,7 @@ public final class RaftEngineProvider implements EngineProvider {
         try {
             engine =
                     new RaftEngine(
-                            directory.withStoredLimits(settings),
+                            directory.withStoredLimits(StoredCluster.resume(settings, directory)),
                             new Capabilities(
                                     machine.commandFormat(),
                                     settings.get(Settings.VALUE_MAX_BYTES),

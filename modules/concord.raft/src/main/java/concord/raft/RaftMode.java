@@ -3,6 +3,7 @@ package concord.raft;
 import concord.core.Cluster;
 import concord.core.Consistency;
 import concord.core.Quorum;
+import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Observer;
 import concord.raft.apply.LogClock;
@@ -14,6 +15,7 @@ import concord.raft.form.CommonCapabilities;
 import concord.raft.read.AppliedIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -56,6 +58,9 @@ interface RaftMode extends AutoCloseable {
     }
 
     Cluster cluster();
+
+    /// See [concord.core.request.Seating#seats].
+    List<Seat> seats();
 
     long term();
 

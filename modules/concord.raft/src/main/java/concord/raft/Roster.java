@@ -1,6 +1,7 @@
 package concord.raft;
 
 import concord.core.Quorum;
+import concord.core.request.Seat;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Peer;
 import concord.raft.read.ReadBarrier;
@@ -22,18 +23,20 @@ import org.jspecify.annotations.Nullable;
 /// @param others the other members whose address is known
 /// @param byName the same
 /// @param voters the voters of each half of the configuration
+/// @param seats the seats of its new half
 record Roster(
         @Nullable RaftConfiguration configuration,
         long moves,
         List<String> names,
         List<Peer> others,
         Map<String, Peer> byName,
-        List<ReadBarrier.Electorate> voters) {
+        List<ReadBarrier.Electorate> voters,
+        List<Seat> seats) {
 
     static Roster of(String self, @Nullable RaftConfiguration configuration, Addresses addresses) {
         long moves = addresses.version();
         if (configuration == null) {
-            return new Roster(null, moves, List.of(), List.of(), Map.of(), List.of());
+            return new Roster(null, moves, List.of(), List.of(), Map.of(), List.of(), List.of());
         }
         List<String> names = Lineup.names(Lineup.everyone(configuration));
         List<Peer> others = others(self, names, addresses);
@@ -51,7 +54,8 @@ record Roster(
                                         half.size(),
                                         others(self, half, addresses),
                                         half.contains(self)))
-                        .toList());
+                        .toList(),
+                Lineup.of(configuration).seats());
     }
 
     private static List<Peer> others(String self, List<String> names, Addresses addresses) {

@@ -6,6 +6,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
 import concord.raft.apply.LogMachine;
@@ -185,6 +186,11 @@ final class SoloMode implements RaftMode {
     @Override
     public Cluster cluster() {
         return cluster;
+    }
+
+    @Override
+    public List<Seat> seats() {
+        return List.of(Seat.alone(self.id()));
     }
 
     private Optional<SoloLog> log() {

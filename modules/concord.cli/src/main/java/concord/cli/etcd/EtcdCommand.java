@@ -8,9 +8,11 @@ import concord.cli.shell.ExitCode;
 import concord.cli.shell.HelpOption;
 import concord.cli.shell.Release;
 import concord.cli.shell.Terminal;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ public final class EtcdCommand implements Callable<Integer> {
               --listen-client-urls, --listen-client-http-urls, --advertise-client-urls
               --listen-peer-urls, --initial-advertise-peer-urls, --election-timeout
               --initial-cluster, --initial-cluster-state, --initial-cluster-token
+              --force-new-cluster, --max-learners
               --cert-file, --key-file, --trusted-ca-file, --client-cert-auth, --auto-tls
               --peer-cert-file, --peer-key-file, --peer-trusted-ca-file, --peer-auto-tls
               --peer-client-cert-file, --peer-client-key-file, --cipher-suites, --tls-min-version
@@ -46,6 +49,9 @@ public final class EtcdCommand implements Callable<Integer> {
             CONCORD_* variables set the rest. CONCORD_HTTP_PORT opens Concord's own API, which the
             other commands need. --version prints the versions.
             """;
+
+    /// @param isForced `--force-new-cluster`
+    private record Launch(Settings settings, boolean isForced, List<String> warnings) {}
 
     private final Terminal terminal;
     private final Map<String, String> environment;
@@ -88,31 +94,58 @@ public final class EtcdCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         Foreground foreground = new Foreground(terminal, environment);
-        Settings settings;
+        Launch launch;
         try {
-            settings = settings(flags.complete(environment));
+            launch = launch();
         } catch (ConcordException.InvalidRequest e) {
             return foreground.refuse(e);
         }
-        try (Log _ = Log.open(settings, terminal.err())) {
-            if (!flags.ignored().isEmpty()) {
-                System.getLogger("concord")
-                        .log(
-                                System.Logger.Level.WARNING,
-                                "These options of etcd have no effect on this member: {0}.",
-                                String.join(", ", flags.ignored()));
-            }
-            Translation.quotaWarning(flags, settings.get(Settings.STORE_MAX_BYTES))
-                    .ifPresent(
-                            it -> System.getLogger("concord").log(System.Logger.Level.WARNING, it));
+        try (Log _ = Log.open(launch.settings, terminal.err())) {
+            launch.warnings.forEach(EtcdCommand::warn);
+            ForcedStart.prepare(launch.settings, launch.isForced).ifPresent(EtcdCommand::warn);
             return environment.getOrDefault("CONCORD_HTTP_PORT", "").isBlank()
-                    ? foreground.run(settings, Optional.empty(), NO_CONSOLE)
-                    : foreground.run(settings, Optional.empty());
+                    ? foreground.run(launch.settings, Optional.empty(), NO_CONSOLE)
+                    : foreground.run(launch.settings, Optional.empty());
+        } catch (ConcordException | IOException e) {
+            terminal.complain("--force-new-cluster: " + e.getMessage());
+            return ExitCode.FAILED;
         }
     }
 
-    private Settings settings(Flags flags) {
-        List<Assignment> assignments = Translation.of(flags, environment);
+    /// A single member needs its peer flags only to grow, so it starts without unusable ones.
+    private Launch launch() {
+        try {
+            return launch(true);
+        } catch (ConcordException.InvalidRequest e) {
+            Launch alone = launch(false);
+            alone.warnings.add(
+                    "No member can be added until the peer flags are corrected: " + e.getMessage());
+            return alone;
+        }
+    }
+
+    private Launch launch(boolean mayGrow) {
+        Flags flags = new Flags(arguments).complete(environment);
+        boolean isForced = flags.isOn("force-new-cluster");
+        Settings settings = settings(flags, mayGrow);
+        List<String> warnings = new ArrayList<>();
+        if (!flags.ignored().isEmpty()) {
+            warnings.add(
+                    "These options of etcd have no effect on this member: "
+                            + String.join(", ", flags.ignored())
+                            + ".");
+        }
+        Translation.quotaWarning(flags, settings.get(Settings.STORE_MAX_BYTES))
+                .ifPresent(warnings::add);
+        return new Launch(settings, isForced, warnings);
+    }
+
+    private static void warn(String message) {
+        System.getLogger("concord").log(System.Logger.Level.WARNING, message);
+    }
+
+    private Settings settings(Flags flags, boolean mayGrow) {
+        List<Assignment> assignments = Translation.of(flags, environment, mayGrow);
         requireValid(flags);
         if (!environment.getOrDefault("CONCORD_CONFIG", "").isBlank()) {
             throw new ConcordException.InvalidRequest(
@@ -137,8 +170,8 @@ public final class EtcdCommand implements Callable<Integer> {
                 .filter(Assignment::explicit)
                 .forEach(it -> configuration.give(it.origin(), it.setting(), it.text()));
         Settings settings = configuration.settings();
-        boolean standalone = assignments.stream().noneMatch(it -> it.setting().equals("raft.port"));
-        Refusals.data(flags, settings.get(Settings.DATA_DIR), standalone);
+        Refusals.data(
+                flags, settings.get(Settings.DATA_DIR), ClusterSettings.isStandalone(settings));
         requireValid(flags);
         return settings;
     }

@@ -12,11 +12,6 @@ final class Refusals {
 
     /// Checks the flags that matter to every member.
     static void general(Flags flags) {
-        if (flags.isOn("force-new-cluster")) {
-            flags.refuse(
-                    "force-new-cluster",
-                    "not supported; run 'concord cluster recover' once, then start without it");
-        }
         for (String flag :
                 List.of("discovery", "discovery-srv", "discovery-endpoints", "discovery-token")) {
             only(

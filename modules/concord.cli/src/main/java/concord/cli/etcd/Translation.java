@@ -39,10 +39,12 @@ final class Translation {
     }
 
     /// Returns the assignments; of two for one setting, the later applies.
-    static List<Assignment> of(Flags flags, Map<String, String> environment) {
+    ///
+    /// @param mayGrow whether a single member reads the peer flags too
+    static List<Assignment> of(Flags flags, Map<String, String> environment, boolean mayGrow) {
         Refusals.general(flags);
         Translation translation = new Translation(flags, environment);
-        translation.member();
+        translation.member(mayGrow);
         translation.clients();
         translation.otherPorts();
         translation.limits();
@@ -52,7 +54,7 @@ final class Translation {
         return List.copyOf(translation.assignments);
     }
 
-    private void member() {
+    private void member(boolean mayGrow) {
         String name = flags.text("name").orElse("default");
         set("name", "node.id", name);
         set("data-dir", "data.dir", flags.text("data-dir").orElse(name + ".etcd"));
@@ -64,9 +66,12 @@ final class Translation {
         if (!members.isEmpty() && !members.containsKey(name)) {
             flags.refuse("initial-cluster", "has no member named " + name + "; check --name");
         }
-        if (members.size() > 1
+        if (mayGrow
+                || members.size() > 1
                 || isSet("CONCORD_CLUSTER_MEMBERS")
                 || isSet("CONCORD_CLUSTER_DISCOVERY")) {
+            preset("cluster.initial-only", true);
+            map("max-learners", "etcd.max-learners", it -> "" + GoSyntax.number(it));
             Url listener = peers();
             if (members.size() > 1) {
                 map("initial-cluster", "cluster.members", _ -> memberList(members, listener.tls()));

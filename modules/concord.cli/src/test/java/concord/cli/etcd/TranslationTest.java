@@ -53,7 +53,8 @@ class TranslationTest {
     private static Translated translate(String line, Map<String, String> environment) {
         Flags flags = new Flags(words(line)).complete(environment);
         Map<String, String> settings = new TreeMap<>();
-        Translation.of(flags, environment).forEach(it -> settings.put(it.setting(), it.text()));
+        Translation.of(flags, environment, true)
+                .forEach(it -> settings.put(it.setting(), it.text()));
         return new Translated(flags, settings);
     }
 
@@ -119,7 +120,6 @@ class TranslationTest {
                     $PAIR --listen-peer-urls https://a:1 | scheme of --listen-peer-urls
                     $PAIR --name c | no member named c
                     --listen-metrics-urls https://a:1 | --cert-file: required
-                    --force-new-cluster | concord cluster recover
                     --discovery-srv example.com | --initial-cluster
                     """)
     void invalidAndUnsafeFlagsAreRefused(String line, String message) {
@@ -150,11 +150,12 @@ class TranslationTest {
     }
 
     @Test
-    void aSingleMemberIsStandaloneUnlessAVariableListsTheMembers() {
+    void aSingleMemberIsStandaloneAndReadyToGrow() {
         String line = KUBEADM + "--initial-cluster=a=https://192.0.2.1:2380";
-        assertFalse(translate(line, Map.of()).settings().toString().matches(".*(raft|members).*"));
-        translate(line, Map.of("CONCORD_CLUSTER_MEMBERS", "a@192.0.2.1:2380"))
-                .assertHas("raft.port=2380 raft.tls.ca=ca.crt");
+        Translated alone = translate(line, Map.of());
+        assertFalse(alone.settings().containsKey("cluster.members"));
+        alone.assertHas(
+                "cluster.initial-only=true raft.advertise=192.0.2.1:2380 raft.tls.ca=ca.crt");
     }
 
     @Test
@@ -200,7 +201,7 @@ class TranslationTest {
                 """
                 name: a
                 data-dir:
-                force-new-cluster: no
+                debug: no
                 listen-client-urls: https://h:1
                 experimental-watch-progress-notify-interval: 5000000000
                 client-transport-security:

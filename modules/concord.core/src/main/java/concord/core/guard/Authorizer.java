@@ -134,6 +134,9 @@ record Authorizer(Handler next, Caller caller) {
 
             case ProtocolRequest.Inspect(Txn txn) -> check(txn, context);
             case ProtocolRequest.GetRevision getRevision -> caller.requireValid();
+            case ProtocolRequest.ListSeats listSeats -> caller.requireValid();
+            case ProtocolRequest.ChangeSeat changeSeat ->
+                    caller.requireAdmin("changing the members");
             case ProtocolRequest.GetAttribute getAttribute ->
                     caller.requireAdmin("managing users and protocol state");
             case ProtocolRequest.SetAttribute setAttribute ->

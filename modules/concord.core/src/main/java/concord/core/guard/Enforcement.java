@@ -40,6 +40,7 @@ enum Enforcement {
             case ProtocolRequest.SetAttribute setAttribute -> WRITE;
             case ProtocolRequest.Inspect inspect -> READ;
             case ProtocolRequest.GetRevision getRevision -> READ;
+            case ProtocolRequest.ListSeats listSeats -> READ;
             case ProtocolRequest.GetAttribute getAttribute -> READ;
             case KeyRequest.Read read -> READ;
             case KeyRequest.ReadAt readAt -> READ;
@@ -66,6 +67,7 @@ enum Enforcement {
             case MemberRequest.GetTime getTime -> READ;
             case MemberRequest.GetIdentity getIdentity -> READ;
             case MemberRequest.ListMembers listMembers -> READ;
+            case ProtocolRequest.ChangeSeat changeSeat -> ADMINISTRATION;
             case MemberRequest.Add add -> ADMINISTRATION;
             case MemberRequest.Remove remove -> ADMINISTRATION;
             case MemberRequest.Replace replace -> ADMINISTRATION;

@@ -6,6 +6,7 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.spi.OperationKind;
 import concord.core.spi.Subject;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Requests of a module that serves another system's protocol. They have no face in the public API.
@@ -32,6 +33,31 @@ public sealed interface ProtocolRequest<R> extends Request<R> {
         @Override
         public @Nullable OperationKind kind() {
             return null;
+        }
+    }
+
+    /// Lists the seats that the local member knows.
+    record ListSeats() implements ProtocolRequest<List<Seat>> {
+        @Override
+        public @Nullable OperationKind kind() {
+            return null;
+        }
+    }
+
+    /// Changes a seat.
+    record ChangeSeat(Seating.Change change, Seat seat) implements ProtocolRequest<Changed> {
+        @Override
+        public OperationKind kind() {
+            return switch (change) {
+                case RESERVE, PROMOTE -> OperationKind.CLUSTER_ADD;
+                case CANCEL -> OperationKind.CLUSTER_REMOVE;
+                case MOVE -> OperationKind.CLUSTER_REPLACE;
+            };
+        }
+
+        @Override
+        public Subject subject() {
+            return Subject.named(seat.isVacant() ? seat.address() : seat.name());
         }
     }
 

@@ -3,6 +3,7 @@ package concord.core.store;
 import concord.core.Backups;
 import concord.core.Cluster;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Index;
 import concord.core.Key;
@@ -28,9 +29,12 @@ import concord.core.request.LeaseRequest;
 import concord.core.request.MemberRequest;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
 import concord.core.watch.WatchDispatcher;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
@@ -113,6 +117,9 @@ public final class LocalHandler implements Handler {
         return switch (request) {
             case ProtocolRequest.Inspect(var txn) -> keys.inspect(txn, context);
             case ProtocolRequest.GetRevision getRevision -> upToDate(context).counts().revision();
+            case ProtocolRequest.ListSeats listSeats -> seats(context);
+            case ProtocolRequest.ChangeSeat(var change, var seat) ->
+                    done(() -> seating().change(change, seat));
             case ProtocolRequest.GetAttribute(String name) ->
                     upToDate(context).attributes().get(name);
             case ProtocolRequest.SetAttribute set ->
@@ -185,6 +192,23 @@ public final class LocalHandler implements Handler {
                     "role '" + name + "' is built in and cannot be removed");
         }
         return change(new AccessCommand.DropRole(name), context);
+    }
+
+    private List<Seat> seats(Context context) {
+        if (context.consistency() != Consistency.EVENTUAL) { // a stopped member still has its id
+            calls.awaitBarrier(context);
+        }
+        return calls.engine() instanceof Seating seating
+                ? seating.seats()
+                : List.of(Seat.alone(status.get().node()));
+    }
+
+    private Seating seating() {
+        if (calls.engine() instanceof Seating seating) {
+            return seating;
+        }
+        throw new ConcordException.InvalidRequest(
+                "a store in memory cannot have other members; open it with a data.dir");
     }
 
     private Object answer(MemberRequest<?> request) {

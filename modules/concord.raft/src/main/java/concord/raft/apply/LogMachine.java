@@ -73,6 +73,10 @@ public final class LogMachine extends BaseStateMachine
     /// The last entry actually applied, if later ones were skipped.
     private volatile @Nullable TermIndex last;
 
+    /// The last index that this member applied while it was standalone. Ratis reads from the
+    /// snapshot on.
+    private volatile long appliedAlone = -1;
+
     private volatile boolean isLoading;
     private volatile @Nullable LogProgress progress;
     private volatile ReceivedSnapshots received = new ReceivedSnapshots(Path.of(""));
@@ -97,7 +101,10 @@ public final class LogMachine extends BaseStateMachine
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
             throws IOException {
         super.initialize(server, groupId, storage);
-        open(storage);
+        appliedAlone = getLastAppliedTermIndex().getIndex();
+        if (appliedAlone < 0) {
+            open(storage);
+        }
         progress = new LogProgress(server, groupId, received.group());
         getLifeCycle().startAndTransition(() -> {});
     }
@@ -269,7 +276,10 @@ public final class LogMachine extends BaseStateMachine
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        apply(transaction.getLogEntry());
+        LogEntryProto entry = transaction.getLogEntry();
+        if (entry.getIndex() > appliedAlone) {
+            apply(entry);
+        }
         return DONE;
     }
 
@@ -344,7 +354,8 @@ public final class LogMachine extends BaseStateMachine
     public void makeSnapshot() {
         synchronized (applyLock) {
             TermIndex at = lastWhole();
-            if (at != null && at.getIndex() > snapshots.durableIndex()) {
+            // A purge must not take entries that Ratis has yet to read.
+            if (at != null && at.getIndex() > Math.max(appliedAlone, snapshots.durableIndex())) {
                 snapshots.make(at);
             }
         }
@@ -398,8 +409,8 @@ public final class LogMachine extends BaseStateMachine
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        if (ended) {
-            return; // earlier entries may have been skipped
+        if (ended || index <= appliedAlone) {
+            return; // after the end, earlier entries may have been skipped
         }
         updateLastAppliedTermIndex(term, index);
         listener.onAdvanced(index);

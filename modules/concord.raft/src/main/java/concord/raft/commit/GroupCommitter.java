@@ -139,9 +139,11 @@ public final class GroupCommitter {
             lock.lock();
             submitting = false;
         }
-        if (direct == null) { // otherwise the member has stopped, which fails the batch
+        if (direct == null) {
             land(batch);
             proposal.complete();
+        } else {
+            direct = null; // the member has stopped, or the next connection gets the batch
         }
     }
 
@@ -216,7 +218,7 @@ public final class GroupCommitter {
     }
 
     /// Stops sending until the next [#connect].
-    void disconnect() {
+    public void disconnect() {
         lock.lock();
         try {
             connection = null;

@@ -11,6 +11,7 @@ import concord.raft.discovery.DnsDiscovery;
 import concord.raft.discovery.MulticastProvider;
 import concord.raft.discovery.StaticDiscovery;
 import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
 import concord.raft.tls.MemberFiles;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
 import org.jspecify.annotations.Nullable;
 
 /// The network settings, validated together.
@@ -36,6 +38,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long KEPT_LOG_MAX_BYTES = 64L << 20;
+    private static final int INTRODUCTION_MAX_BYTES = 1 << 20;
 
     /// The minimum amount of log retained after a snapshot: none for a standalone member, and in a
     /// cluster a fraction of the snapshot threshold, for slightly lagging followers.
@@ -218,6 +221,18 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                             + " that uses the port",
                     e);
         }
+    }
+
+    /// Connections to the other members, for a member that does not run.
+    ///
+    /// @param cluster the id of its cluster, or empty
+    public Links links(String cluster, Surroundings surroundings) {
+        GrpcTlsConfig tls = tls(surroundings);
+        return new Links(
+                self.id(),
+                () -> cluster,
+                tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
+                INTRODUCTION_MAX_BYTES);
     }
 
     /// The TLS configuration between members, or null for plaintext. A secret alone turns it on

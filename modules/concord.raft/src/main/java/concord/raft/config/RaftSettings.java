@@ -65,6 +65,7 @@ public final class RaftSettings {
                     ClusterSettings.PREVIOUS_SECRET,
                     ClusterSettings.BOOTSTRAP_EXPECT,
                     ClusterSettings.JOIN_ONLY,
+                    ClusterSettings.INITIAL_ONLY,
                     ClusterSettings.AUTOPILOT,
                     ClusterSettings.VOTERS,
                     ClusterSettings.REPLACE_AFTER,

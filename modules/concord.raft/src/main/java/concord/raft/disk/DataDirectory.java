@@ -98,6 +98,16 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         return isUsed(path) ? new FormatFile(path).get("node.id") : Optional.empty();
     }
 
+    /// Whether the member that has used a directory has been in a cluster, if only alone.
+    public static boolean hasJoined(Path path) {
+        return Files.exists(path.resolve("cluster"));
+    }
+
+    /// The `cluster.name` with which a directory was first used, if it was.
+    public static Optional<String> clusterName(Path path) throws IOException {
+        return isUsed(path) ? new FormatFile(path).get("cluster.name") : Optional.empty();
+    }
+
     private static void makeDirectory(Path root) throws IOException {
         for (Path path = root; path != null; path = path.getParent()) {
             if (Files.exists(path) && !Files.isDirectory(path)) {

@@ -47,7 +47,6 @@ public final class Snapshots {
     private final Machine machine;
     private final Observer observer;
     private final long triggerBytes;
-    private final long keepBytes;
     private final DiskSpace space;
     private final Runnable onDurable;
     private final SnapshotFiles files = new SnapshotFiles();
@@ -56,6 +55,7 @@ public final class Snapshots {
                     Thread.ofPlatform().daemon().name("concord-snapshot").factory());
 
     private volatile Path log = Path.of("");
+    private volatile long keepBytes;
     private volatile long logBytes;
     private volatile long lastBytes;
     private volatile long lastNanos;
@@ -83,6 +83,11 @@ public final class Snapshots {
 
     public SimpleStateMachineStorage storage() {
         return files;
+    }
+
+    /// Sets the minimum amount of log retained, when a standalone member gets followers.
+    public void keep(long bytes) {
+        keepBytes = bytes;
     }
 
     /// Sets the storage to write to.

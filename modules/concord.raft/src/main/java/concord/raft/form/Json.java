@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.ConcordException;
+import concord.core.request.Seat;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.io.IOException;
@@ -70,5 +71,22 @@ public final class Json {
                                                 "a list of members",
                                                 node.path("address").asText()))));
         return members;
+    }
+
+    /// The wire form of a seat.
+    public static ObjectNode seat(Seat seat) {
+        return object().put("number", seat.number())
+                .put("name", seat.name())
+                .put("address", seat.address())
+                .put("votes", seat.votes());
+    }
+
+    /// Parses the wire form of a seat.
+    public static Seat seat(JsonNode json) {
+        return new Seat(
+                json.path("number").asLong(),
+                json.path("name").asText(),
+                json.path("address").asText(),
+                json.path("votes").asBoolean());
     }
 }

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 ///
 /// @param answers the introductions, in the order of discovery
 /// @param silent the failure at each discovered address that has not replied
-record Survey(Map<Endpoint, Introduction> answers, List<String> silent) {
+public record Survey(Map<Endpoint, Introduction> answers, List<String> silent) {
 
     /// Asks all addresses at once, and waits until each has replied or failed.
     ///
     /// @param more other addresses, whose silence means nothing
-    static Survey take(
+    public static Survey take(
             Collection<Endpoint> discovered,
             Collection<Endpoint> more,
             Links links,

@@ -121,14 +121,18 @@ public final class Membership {
     void add(String id, String address, String replaced, boolean atOnce) {
         Peer peer = new Peer(id, Endpoint.parse("the address of the new member", address));
         Lineup before = Lineup.of(configuration());
-        if (before.find(id).isPresent()) {
-            throw new ConcordException.ConditionFailed(
-                    "member " + id + " already exists; remove it first, or choose another name");
-        }
+        requireNew(id, before);
         requireRoom(before.voters(), replaced);
         Lineup after = (atOnce ? without(replaced, before) : before).withVoter(peer.toRaftPeer());
         invite(peer, settled().getLogEntryIndex());
         change(before, after);
+    }
+
+    static void requireNew(String id, Lineup lineup) {
+        if (lineup.find(id).isPresent()) {
+            throw new ConcordException.ConditionFailed(
+                    "member " + id + " already exists; remove it first, or choose another name");
+        }
     }
 
     /// Whether to replace a member in one change. A smaller cluster works only while all are up, so
@@ -139,7 +143,7 @@ public final class Membership {
 
     /// The configuration, once it is committed and not joint. The leader makes short changes of its
     /// own, to record a new address.
-    private RaftConfiguration settled() {
+    RaftConfiguration settled() {
         long end = System.nanoTime() + CALL_LIMIT.toNanos();
         while (true) {
             Optional<RaftConfiguration> now = raft.settled();
@@ -168,10 +172,16 @@ public final class Membership {
     static void requireRoom(Collection<RaftPeer> before, String replaced) {
         boolean isReplaced =
                 before.stream().anyMatch(peer -> peer.getId().toString().equals(replaced));
-        if (before.size() >= Cluster.MAX_MEMBERS + (isReplaced ? 1 : 0)) {
+        if (!isReplaced || before.size() > Cluster.MAX_MEMBERS) {
+            requireRoom(before.size());
+        }
+    }
+
+    static void requireRoom(int members) {
+        if (members >= Cluster.MAX_MEMBERS) {
             throw new ConcordException.InvalidRequest(
                     "there are "
-                            + before.size()
+                            + members
                             + " members; more than "
                             + Cluster.MAX_MEMBERS
                             + " only make writes slower");
@@ -180,7 +190,7 @@ public final class Membership {
 
     /// Checks that a member which asks to join is reachable, and fits into this cluster.
     public void verify(Peer peer) {
-        verify(peer, hello(peer));
+        verify(peer, hello(peer.address()));
     }
 
     private void verify(Peer peer, Introduction other) {
@@ -203,7 +213,7 @@ public final class Membership {
     /// Verifies the new member and tells it which cluster to join.
     ///
     /// @param membersAt the log index of a committed configuration without the new member
-    private void invite(Peer peer, long membersAt) {
+    void invite(Peer peer, long membersAt) {
         Introduction other = greet(peer);
         verify(peer, other);
         if (!other.isMember()) {
@@ -224,10 +234,10 @@ public final class Membership {
         }
     }
 
-    private Introduction hello(Peer peer) {
+    Introduction hello(Endpoint address) {
         return Introduction.read(
                 MembershipReplies.await(
-                        links.ask(peer.address(), PeerCall.HELLO, new byte[0], CALL_LIMIT),
+                        links.ask(address, PeerCall.HELLO, new byte[0], CALL_LIMIT),
                         CALL_LIMIT.plusSeconds(1),
                         "the handshake with the new member"));
     }
@@ -236,7 +246,7 @@ public final class Membership {
         long end = System.nanoTime() + GREETING_LIMIT.toNanos();
         while (true) {
             try {
-                return hello(peer);
+                return hello(peer.address());
             } catch (ConcordException.Unavailable e) {
                 if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
                     throw new ConcordException.Unavailable(
@@ -258,7 +268,7 @@ public final class Membership {
     private void awaitJoined(Peer peer) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (true) {
-            if (hello(peer).isMember()) {
+            if (hello(peer.address()).isMember()) {
                 return;
             }
             if (System.nanoTime() > end) {
@@ -269,7 +279,8 @@ public final class Membership {
     }
 
     void remove(String id) {
-        Lineup before = Lineup.of(autopilot ? settled() : configuration());
+        boolean mayBeBusy = autopilot || !Lineup.of(configuration()).note().seats().isEmpty();
+        Lineup before = Lineup.of(mayBeBusy ? settled() : configuration());
         change(before, without(id, before));
     }
 

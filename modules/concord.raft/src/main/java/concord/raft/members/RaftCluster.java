@@ -7,6 +7,8 @@ import concord.core.ConcordException;
 import concord.core.ErrorCode;
 import concord.core.Member;
 import concord.core.Role;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
 import concord.core.spi.PeerReport;
 import concord.raft.form.Json;
 import concord.raft.peer.Leadership;
@@ -34,6 +36,7 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
 
     private final String node;
     private final Membership membership;
+    private final Reception reception;
     private final Links links;
     private final Leadership leadership;
     private final PeerReport.Source reports;
@@ -41,11 +44,13 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
     public RaftCluster(
             String node,
             Membership membership,
+            Reception reception,
             Links links,
             Leadership leadership,
             PeerReport.Source reports) {
         this.node = node;
         this.membership = membership;
+        this.reception = reception;
         this.links = links;
         this.leadership = leadership;
         this.reports = reports;
@@ -105,6 +110,11 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
     @Override
     public void transfer(String id) {
         ask(Json.object().put("do", "transfer").put("id", id), QUICK.multipliedBy(3));
+    }
+
+    /// See [Seating#change].
+    public void change(Seating.Change change, Seat seat) {
+        ask(Json.seat(seat).put("do", "seat").put("change", change.name()), LONG);
     }
 
     @Override
@@ -180,6 +190,11 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
     ///
     /// @return empty if leadership has moved and the new leader must be asked
     private Optional<JsonNode> carryOut(JsonNode request) {
+        if (request.path("do").asText().equals("seat")) {
+            reception.change(
+                    Seating.Change.valueOf(request.path("change").asText()), Json.seat(request));
+            return Optional.of(Json.object());
+        }
         boolean isRemoved =
                 request.path("do").asText().equals("remove")
                         && request.path("id").asText().equals(node);

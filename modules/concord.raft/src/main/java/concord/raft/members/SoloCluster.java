@@ -47,7 +47,8 @@ public record SoloCluster(String node, String name, String id) implements Cluste
         return new StateHashes(0, Map.of());
     }
 
-    private static ConcordException alone() {
+    /// The refusal of a change of members.
+    public static ConcordException alone() {
         return new ConcordException.InvalidRequest(
                 "this member is standalone; start it with cluster.members, so that"
                         + " others can join it");

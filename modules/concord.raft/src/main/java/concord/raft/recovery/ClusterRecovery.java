@@ -33,8 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -108,7 +106,7 @@ public final class ClusterRecovery {
                 ClusterSettings.isStandalone(settings)
                         ? new NetworkSettings(settings, Optional.empty(), known)
                         : NetworkSettings.of(settings);
-        try (Links links = links(network, old)) {
+        try (Links links = network.links(old.toString(), surroundings)) {
             SurvivorProbe survivors =
                     new SurvivorProbe(links, settings.get(Settings.CLUSTER_NAME), old);
             Collection<Peer> peers = peers(members, network);
@@ -159,7 +157,7 @@ public final class ClusterRecovery {
                             + old
                             + ": there is nothing to recover; start it");
         }
-        if (!others.equals(lost)) {
+        if (!others.equals(lost) && !lost.equals(Set.of("*"))) {
             throw new ConcordException.InvalidRequest(
                     "lost is '"
                             + String.join(",", lost)
@@ -182,15 +180,6 @@ public final class ClusterRecovery {
                         .filter(peer -> !peer.getId().toString().equals(node))
                         .map(peer -> peer.getId() + "@" + peer.getAddress())
                         .toList());
-    }
-
-    private Links links(NetworkSettings network, ClusterId old) {
-        GrpcTlsConfig tls = network.tls(surroundings);
-        return new Links(
-                node,
-                old::toString,
-                tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
-                Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
     }
 
     /// The addresses to probe: those in the settings and the last known ones of all members,

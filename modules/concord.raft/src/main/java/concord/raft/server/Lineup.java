@@ -1,5 +1,6 @@
 package concord.raft.server;
 
+import concord.core.request.Seat;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.apache.ratis.server.RaftConfiguration;
 ///
 /// @param voters the members that vote
 /// @param learners the members that only receive the log
-/// @param note what the autopilot has recorded with them
+/// @param note what the leader has recorded with them
 public record Lineup(List<RaftPeer> voters, List<RaftPeer> learners, Note note) {
 
     /// The new half of a configuration.
@@ -60,6 +61,63 @@ public record Lineup(List<RaftPeer> voters, List<RaftPeer> learners, Note note) 
                 Stream.concat(voters.stream(), Stream.of(added)).toList(), learners, note);
     }
 
+    /// A copy with one more learner.
+    public Lineup withLearner(RaftPeer added) {
+        return new Lineup(
+                voters, Stream.concat(learners.stream(), Stream.of(added)).toList(), note);
+    }
+
+    /// The seats of all members, and then the vacant ones.
+    public List<Seat> seats() {
+        return Stream.concat(
+                        all().stream().map(this::seatOf),
+                        note.seats().stream().filter(Seat::isVacant))
+                .toList();
+    }
+
+    private Seat seatOf(RaftPeer member) {
+        Optional<Seat> noted = noted(name(member));
+        return new Seat(
+                noted.map(Seat::number).orElse(0L),
+                name(member),
+                noted.map(Seat::address).filter(it -> !it.isEmpty()).orElse(member.getAddress()),
+                voters.contains(member));
+    }
+
+    private Optional<Seat> noted(String id) {
+        return note.seats().stream().filter(it -> it.name().equals(id)).findAny();
+    }
+
+    /// Whether a member has taken a voter's seat, but is still a learner.
+    public boolean awaitsVote(String id) {
+        return names(learners).contains(id) && noted(id).filter(Seat::votes).isPresent();
+    }
+
+    /// A copy whose note has this version of a seat.
+    public Lineup with(Seat seat) {
+        return with(
+                note.seating(Stream.concat(without(seat).note.seats().stream(), Stream.of(seat))));
+    }
+
+    /// A copy whose note lacks a seat.
+    public Lineup without(Seat seat) {
+        return with(note.seating(note.seats().stream().filter(it -> !it.isSameAs(seat))));
+    }
+
+    /// Drops a seat that is left, a reservation of an address that is taken, and a move that is
+    /// made.
+    private Optional<Seat> updated(Seat seat, Lineup from) {
+        if (seat.isVacant()) {
+            return Optional.of(seat)
+                    .filter(it ->
+                            all().stream()
+                                    .map(RaftPeer::getAddress)
+                                    .noneMatch(it.address()::equals));
+        }
+        String old = from.find(seat.name()).map(RaftPeer::getAddress).orElse("");
+        return find(seat.name()).map(it -> it.getAddress().equals(old) ? seat : seat.at(""));
+    }
+
     /// A copy without a member.
     public Lineup without(String id) {
         return new Lineup(without(id, voters), without(id, learners), note);
@@ -86,18 +144,29 @@ public record Lineup(List<RaftPeer> voters, List<RaftPeer> learners, Note note) 
     /// Ratis treats a configuration that differs only in addresses as unchanged: it reports success
     /// and does nothing. It does log a change of priorities, so they change if the names do not.
     SetConfigurationRequest.Arguments replacing(Lineup from) {
-        int highest = from.voters.stream().mapToInt(RaftPeer::getPriority).max().orElse(0);
+        int highest = from.priority();
         boolean isSame =
                 names(voters).equals(names(from.voters))
                         && names(learners).equals(names(from.learners));
         int priority = isSame ? 1 - highest : highest;
+        Note next = note.seating(note.seats().stream().flatMap(it -> updated(it, from).stream()));
         return SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(from.voters)
                 .setListenersInCurrentConf(from.learners)
-                .setServersInNewConf(note.attachTo(as(RaftPeerRole.FOLLOWER, priority, voters)))
+                .setServersInNewConf(next.attachTo(as(RaftPeerRole.FOLLOWER, priority, voters)))
                 .setListenersInNewConf(as(RaftPeerRole.LISTENER, priority, learners))
                 .build();
+    }
+
+    private int priority() {
+        return voters.stream().mapToInt(RaftPeer::getPriority).max().orElse(0);
+    }
+
+    /// Ratis' compare-and-set sees only the names, and would miss a new note or address.
+    boolean isOutdatedBy(RaftConfiguration newest) {
+        Lineup now = of(newest);
+        return now.priority() != priority() || !now.note.equals(note);
     }
 
     private static List<RaftPeer> as(RaftPeerRole role, int priority, List<RaftPeer> peers) {

@@ -3,6 +3,7 @@ package concord.raft.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Quorum;
+import concord.core.request.Seat;
 import concord.raft.form.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -12,16 +13,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 
-/// What the autopilot records with a configuration, so that it changes atomically with the members
-/// and reaches every log and snapshot.
+/// What the leader records with a configuration, so that it changes atomically with the members and
+/// reaches every log and snapshot.
 ///
 /// It travels as JSON in the first voter's address for data streams, which Concord does not use.
 ///
 /// @param removed the members that an operator removed, oldest first
 /// @param decision the autopilot's last change
-public record Note(List<String> removed, Optional<Quorum.Decision> decision) {
+/// @param seats those that were reserved or moved. A member has an address here only until it
+///   moves.
+public record Note(List<String> removed, Optional<Quorum.Decision> decision, List<Seat> seats) {
 
-    private static final Note NONE = new Note(List.of(), Optional.empty());
+    private static final Note NONE = new Note(List.of(), Optional.empty(), List.of());
     private static final int REMOVED_MAX = 100;
 
     static Note in(List<RaftPeer> voters) {
@@ -38,7 +41,8 @@ public record Note(List<String> removed, Optional<Quorum.Decision> decision) {
         return new Note(
                 json.path("removed").valueStream().map(JsonNode::asText).toList(),
                 Optional.ofNullable(json.path("reason").textValue())
-                        .map(reason -> new Quorum.Decision(time, reason)));
+                        .map(reason -> new Quorum.Decision(time, reason)),
+                json.path("seats").valueStream().map(Json::seat).toList());
     }
 
     List<RaftPeer> attachTo(List<RaftPeer> voters) {
@@ -49,6 +53,7 @@ public record Note(List<String> removed, Optional<Quorum.Decision> decision) {
         removed.forEach(json.putArray("removed")::add);
         decision.ifPresent(
                 it -> json.put("timeMillis", it.time().toEpochMilli()).put("reason", it.reason()));
+        seats.forEach(it -> json.withArrayProperty("seats").add(Json.seat(it)));
         List<RaftPeer> all = new ArrayList<>(voters);
         all.set(
                 0,
@@ -62,11 +67,16 @@ public record Note(List<String> removed, Optional<Quorum.Decision> decision) {
                 Stream.concat(removed.stream(), Stream.of(id))
                         .skip(Math.max(0, removed.size() + 1 - REMOVED_MAX))
                         .toList(),
-                decision);
+                decision,
+                seats);
     }
 
     /// A copy with a newer decision.
     public Note deciding(Quorum.Decision next) {
-        return new Note(removed, Optional.of(next));
+        return new Note(removed, Optional.of(next), seats);
+    }
+
+    Note seating(Stream<Seat> next) {
+        return new Note(removed, decision, next.toList());
     }
 }

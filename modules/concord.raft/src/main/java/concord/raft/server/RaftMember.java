@@ -238,6 +238,10 @@ public final class RaftMember {
 
     /// Changes the members, provided that the current ones still equal `from`.
     public CompletableFuture<Void> change(Lineup from, Lineup to) {
+        if (configuration().filter(from::isOutdatedBy).isPresent()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("the current configuration is a newer one"));
+        }
         SetConfigurationRequest.Arguments arguments = to.replacing(from);
         try {
             return server.setConfigurationAsync(

@@ -135,10 +135,16 @@ class EtcdLauncherIT {
                 new ProcessBuilder("python3", "-c", SYSTEMD).directory(directory.toFile()).start();
         Map<String, String> unit =
                 Map.of(
-                        "NOTIFY_SOCKET", "notify",
-                        "ETCD_NAME", "host",
-                        "ETCD_LISTEN_CLIENT_URLS", "http://localhost:0",
-                        "CONCORD_HTTP_PORT", "0");
+                        "NOTIFY_SOCKET",
+                        "notify",
+                        "ETCD_NAME",
+                        "host",
+                        "ETCD_LISTEN_PEER_URLS",
+                        "unix://unusable",
+                        "ETCD_LISTEN_CLIENT_URLS",
+                        "http://localhost:0",
+                        "CONCORD_HTTP_PORT",
+                        "0");
         try (BufferedReader messages = systemd.inputReader()) {
             assertEquals("bound", messages.readLine());
             try (ServerProcess server = etcd(unit, "--")) {

@@ -14,4 +14,11 @@ class EtcdctlIT {
         String output = Scripts.run("./run", "etcdctl");
         assertTrue(output.contains("97 commands gave the same output"), output);
     }
+
+    @Test
+    @Tag("long")
+    void theOperationsGuidesCanBeFollowed() throws Exception {
+        String output = Scripts.run("./run", "runbooks");
+        assertTrue(output.contains("splits nothing"), output);
+    }
 }

@@ -22,7 +22,7 @@ final class Scripts {
                         .redirectOutput(file.toFile())
                         .start();
         try {
-            boolean ended = process.waitFor(Duration.ofMinutes(5));
+            boolean ended = process.waitFor(Duration.ofMinutes(15));
             String output = Files.readString(file).strip();
             assertTrue(ended, "timed out: " + output);
             assertEquals(0, process.exitValue(), output);

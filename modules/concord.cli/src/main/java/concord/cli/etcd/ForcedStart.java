@@ -1,0 +1,52 @@
+package concord.cli.etcd;
+
+import concord.core.ClusterSettings;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+
+/// `--force-new-cluster`, which acts once. Left in a unit file, it would otherwise split the
+/// cluster whenever this member starts before the others.
+final class ForcedStart {
+
+    private ForcedStart() {}
+
+    /// Makes the member a cluster of one, unless its last start was forced too.
+    ///
+    /// @return a warning for the log
+    /// @throws ConcordException if there is no data, or another member answers
+    static Optional<String> prepare(Settings settings, boolean isForced) throws IOException {
+        Path mark = settings.get(Settings.DATA_DIR).resolve("forced");
+        if (Files.exists(mark)) {
+            if (isForced) {
+                return Optional.of(
+                        "--force-new-cluster has no effect, since the last start had it too. Remove it, or delete "
+                                + mark
+                                + " to force a new cluster again.");
+            }
+            Files.delete(mark);
+        }
+        if (!isForced) {
+            return Optional.empty();
+        }
+        try {
+            Concord.recover(
+                    settings.toBuilder().set(ClusterSettings.JOIN_ONLY, false).build(),
+                    Set.of("*"));
+        } catch (ConcordException.ConditionFailed e) {
+            if (!String.valueOf(e.getMessage()).contains("is the only member")) {
+                throw e;
+            }
+        }
+        Files.writeString(
+                mark, "--force-new-cluster\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+        return Optional.of(
+                "This member is a cluster of one, and writes that only others had are lost. Remove --force-new-cluster, then add members with empty data directories.");
+    }
+}

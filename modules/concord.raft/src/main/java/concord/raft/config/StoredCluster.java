@@ -1,0 +1,75 @@
+package concord.raft.config;
+
+import concord.core.ClusterSettings;
+import concord.core.Settings;
+import concord.core.request.Seat;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.StoredMembership;
+import concord.raft.form.Agreement;
+import concord.raft.form.ClusterId;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.server.Lineup;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// With `cluster.initial-only`, the data directory decides whether a member without
+/// `cluster.members` is standalone. The addresses of the others are in its log.
+public final class StoredCluster {
+
+    private StoredCluster() {}
+
+    /// Returns the settings of a cluster member, if the directory is that of one.
+    public static Settings resume(Settings given, DataDirectory directory) throws IOException {
+        if (!given.get(ClusterSettings.INITIAL_ONLY) || !ClusterSettings.isStandalone(given)) {
+            return given;
+        }
+        Optional<ClusterId> cluster = directory.cluster();
+        List<Seat> seats =
+                cluster.map(directory::group)
+                        .flatMap(StoredMembership::members)
+                        .map(it -> Lineup.of(it).seats())
+                        .orElse(List.of());
+        String node = given.get(Settings.NODE_ID);
+        if (seats.size() > 1) {
+            return networked(
+                    given,
+                    seats.stream()
+                            .filter(it -> it.name().equals(node))
+                            .findAny()
+                            .map(it ->
+                                    new Peer(
+                                            node,
+                                            Endpoint.parse("the stored address", it.address()))));
+        }
+        // The log may name more members than those that were applied last.
+        return cluster.isPresent() && hasFormed(directory, cluster.get())
+                ? networked(given, Optional.empty())
+                : given;
+    }
+
+    private static boolean hasFormed(DataDirectory directory, ClusterId cluster)
+            throws IOException {
+        return directory
+                .formation()
+                .filter(it -> it.cluster().equals(cluster.toString()))
+                .isPresent();
+    }
+
+    /// Returns the settings with which a standalone member is a cluster of one.
+    ///
+    /// @param known the member at the address that its cluster knows, which only `raft.advertise`
+    ///   overrides
+    public static Settings networked(Settings given, Optional<Peer> known) {
+        Peer self = known.orElseGet(() -> NetworkSettings.of(given).self());
+        return given.toBuilder().set(ClusterSettings.MEMBERS, self.toString()).build();
+    }
+
+    /// Records durably that a standalone member has become a cluster of one.
+    public static void found(Settings networked, DataDirectory directory) throws IOException {
+        Peer self = NetworkSettings.of(networked).self();
+        String cluster = directory.cluster().orElseThrow().toString();
+        directory.keepFormation(new Agreement(cluster, self.id(), List.of(self)).text());
+    }
+}
