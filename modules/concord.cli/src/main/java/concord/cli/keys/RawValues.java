@@ -28,7 +28,7 @@ final class RawValues {
     }
 
     /// Warns if a query would also have matched raw values. Finding out may take a scan, which is
-    /// spared for JSON output and when an index has found something.
+    /// spared for JSON output and for a query with an index, unless that shows nothing on a terminal.
     static void explainSkipped(Call call, Query query, long matches) throws IOException {
         if (call.answer().isJson() || query.where().map(Predicate::includesRaw).orElse(true)) {
             return;
@@ -43,7 +43,8 @@ final class RawValues {
     private static Optional<Entry> firstSkipped(Call call, Query query, long matches)
             throws IOException {
         try {
-            if (matches > 0 && call.store().explain(query).index().isPresent()) {
+            boolean isPuzzling = matches == 0 && call.shell().terminal().outIsScreen();
+if (!isPuzzling && call.store().explain(query).index().isPresent()) {
                 return Optional.empty();
             }
             try (Stream<Entry> sample = call.store().stream(sample(query))) {

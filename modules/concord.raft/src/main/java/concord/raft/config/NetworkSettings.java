@@ -242,9 +242,12 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         if (files.isPresent()) {
             return MutualTls.open(files.get(), settings, surroundings, LOG).forGrpc();
         }
-        List<String> secrets =
-                settings.get(ClusterSettings.AUTOPILOT) ? secrets(settings) : List.of();
-        if (secrets.isEmpty() && settings.get(MutualTls.OPTIONS.selfSigned())) {
+        if (!settings.get(MemberFiles.CLIENT_CERT).toString().isEmpty()) {
+throw new ConcordException.InvalidRequest("raft.tls.client-cert would have no effect; set raft.tls.cert, raft.tls.key and raft.tls.ca too");
+}
+boolean isSelfSigned = settings.get(MutualTls.OPTIONS.selfSigned());
+List<String> secrets = isSelfSigned || settings.get(ClusterSettings.AUTOPILOT) ? secrets(settings) : List.of();
+if (secrets.isEmpty() && isSelfSigned) {
             secrets = List.of("known to everyone"); // encrypts, but keeps nobody out
         }
         MutualTls.OPTIONS.requireEnforced(settings, !secrets.isEmpty(), false);
