@@ -15,10 +15,12 @@ record Listener(ListenAddress address, Optional<ListenerTls> tls) {
     static List<Listener> forClients(Settings settings) {
         if (!settings.get(EtcdSettings.URLS).isEmpty()) {
             String all = settings.get(EtcdSettings.URLS) + settings.get(EtcdSettings.METRICS_URLS);
-if (!all.contains("https://") && EtcdSettings.TLS.inEffect(settings).equals(Optional.of(EtcdSettings.TLS))) {
-throw new ConcordException.InvalidRequest("etcd.tls.* would have no effect, since etcd.urls has no https URL; change one of them");
-}
-return of(settings, EtcdSettings.URLS);
+            if (!all.contains("https://")
+                    && EtcdSettings.TLS.inEffect(settings).equals(Optional.of(EtcdSettings.TLS))) {
+                throw new ConcordException.InvalidRequest(
+                        "etcd.tls.* would have no effect, since etcd.urls has no https URL; change one of them");
+            }
+            return of(settings, EtcdSettings.URLS);
         }
         int port = settings.get(EtcdSettings.PORT).orElseThrow();
         return EtcdSettings.list(settings, EtcdSettings.HOST).stream()

@@ -45,7 +45,8 @@ record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
     private Answer health(Exchange exchange) {
         boolean isLocal = exchange.query().text("serializable").orElse("").equals("true");
         // A local check is a liveness probe, and a restart frees no space.
-Optional<String> problem = !isLocal && !excludes(exchange, "NOSPACE") && alarm.isRaised()
+        Optional<String> problem =
+                !isLocal && !excludes(exchange, "NOSPACE") && alarm.isRaised()
                         ? Optional.of("ALARM NOSPACE")
                         : problem(isLocal ? Consistency.EVENTUAL : Consistency.STRONG);
         var body =

@@ -130,7 +130,7 @@ public final class SnapshotReader implements EtcdReader {
 
     private static StoredUser stored(UserRecord user) {
         StoredUser.Builder stored = StoredUser.newBuilder().addAllRoles(user.getRolesList());
-        if (!user.getBcryptHash().isEmpty()) {
+        if (!user.getBcryptHash().isEmpty() && !user.getOptions().getNoPassword()) {
             stored.setPassword(
                     Passwords.fromBcrypt(user.getBcryptHash().toByteArray())
                             .orElseThrow(() ->

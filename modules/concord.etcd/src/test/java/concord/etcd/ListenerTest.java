@@ -12,8 +12,12 @@ class ListenerTest {
 
     @Test
     void tlsThatNoUrlUsesIsRefused() {
-        Settings settings = Settings.parse(Map.of("etcd.urls", "http://127.0.0.1:0", "etcd.tls.self-signed", "true"));
-        var refused = assertThrows(ConcordException.InvalidRequest.class, () -> Listener.forClients(settings));
+        Settings settings =
+                Settings.parse(
+                        Map.of("etcd.urls", "http://127.0.0.1:0", "etcd.tls.self-signed", "true"));
+        var refused =
+                assertThrows(
+                        ConcordException.InvalidRequest.class, () -> Listener.forClients(settings));
         assertTrue(refused.toString().contains("no https URL"), refused::toString);
     }
 }

@@ -26,7 +26,7 @@ class OperatorsTest {
         assertEquals(isRaised, etcd.call("maintenance/status", "").toString().contains("NOSPACE"));
         assertEquals(isRaised, etcd.get("/health").matches("503 .*ALARM NOSPACE.*"));
         assertTrue(etcd.get("/health?exclude=NOSPACE&exclude=CORRUPT&other").startsWith("200"));
-assertTrue(etcd.get("/health?serializable=true").startsWith("200"));
+        assertTrue(etcd.get("/health?serializable=true").startsWith("200"));
         assertEquals("200 ok\n", etcd.get("/readyz"));
     }
 

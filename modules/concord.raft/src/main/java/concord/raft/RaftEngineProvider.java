@@ -49,6 +49,7 @@ public final class RaftEngineProvider implements EngineProvider {
         NetworkSettings.requireConsistent(settings);
         Path root = settings.get(Settings.DATA_DIR);
         try {
+            RestoredDirectory.requireFitting(settings);
             Settings named = ClusterName.complete(settings);
             return settings.get(ClusterSettings.AUTOPILOT)
                     ? OwnIdentity.complete(named, DataDirectory.owner(root))

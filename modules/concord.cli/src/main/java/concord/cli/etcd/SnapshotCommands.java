@@ -54,11 +54,14 @@ public final class SnapshotCommands {
                         .option(
                                 TOKEN,
                                 "TEXT",
-                                "Tells this cluster from others that were restored from the same file. Default: etcd-cluster.")
+                                "Tells this cluster from others that were restored from the same file. Several members need it.")
                         .flag(
                                 SKIP_HASH,
                                 "Accepts a file without a checksum: etcd's member/snap/db.")
-                        .option(BUMP, "N", "Skips at least this many revisions.")
+                        .option(
+                                BUMP,
+                                "N",
+                                "Has no effect: revisions always continue above the lost ones.")
                         .flag(
                                 "--mark-compacted",
                                 "Has no effect: old revisions are always compacted.")
@@ -106,9 +109,7 @@ public final class SnapshotCommands {
         Settings settings = settings(call);
         Summary summary;
         try (var _ = new ElapsedTimeDisplay(call.shell().terminal(), "restore")) {
-            summary =
-                    file(call)
-                            .restore(settings, call.number(BUMP).orElse(0), !call.flag(SKIP_HASH));
+            summary = file(call).restore(settings, !call.flag(SKIP_HASH));
         }
         if (form.equals("simple")) {
             call.answer()
@@ -161,6 +162,12 @@ public final class SnapshotCommands {
             throw new UsageException(
                     "%s has %s at %s, which %s lacks; correct one of them"
                             .formatted(CLUSTER, name, listed, PEER_URLS));
+        }
+        if (members.size() > 1 && !call.flag(TOKEN)) {
+            throw new UsageException(
+                    "several members need "
+                            + TOKEN
+                            + "; give all the same text, and one that no earlier restore has used");
         }
         return members.entrySet().stream()
                 .map(it -> it.getKey() + "@" + parse(CLUSTER, it.getValue(), Url::parse).address())

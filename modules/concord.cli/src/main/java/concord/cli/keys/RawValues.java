@@ -28,7 +28,8 @@ final class RawValues {
     }
 
     /// Warns if a query would also have matched raw values. Finding out may take a scan, which is
-    /// spared for JSON output and for a query with an index, unless that shows nothing on a terminal.
+    /// spared for JSON output and for a query with an index, unless that shows nothing on a
+    /// terminal.
     static void explainSkipped(Call call, Query query, long matches) throws IOException {
         if (call.answer().isJson() || query.where().map(Predicate::includesRaw).orElse(true)) {
             return;
@@ -44,7 +45,7 @@ final class RawValues {
             throws IOException {
         try {
             boolean isPuzzling = matches == 0 && call.shell().terminal().outIsScreen();
-if (!isPuzzling && call.store().explain(query).index().isPresent()) {
+            if (!isPuzzling && call.store().explain(query).index().isPresent()) {
                 return Optional.empty();
             }
             try (Stream<Entry> sample = call.store().stream(sample(query))) {

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Restores Concord's own backups. `EtcdSnapshotIT` has etcd's files.
 class SnapshotCommandsTest {
 
-    private static final String PAIR = " --name a --initial-cluster a=http://a:1,b=http://b:1";
+    private static final String PAIR =
+            " --initial-cluster-token=t --name a --initial-cluster a=http://a:1,b=http://b:1";
 
     @TempDir Path directory;
 
@@ -73,7 +74,12 @@ class SnapshotCommandsTest {
         List<CompletableFuture<Concord>> members =
                 Stream.of(0, 1, 2)
                         .map(i -> {
-                            restore("--initial-cluster " + urls + " --name m" + i).ok();
+                            restore(
+                                            "--initial-cluster-token=t --initial-cluster "
+                                                    + urls
+                                                    + " --name m"
+                                                    + i)
+                                    .ok();
                             var settings =
                                     Map.of(
                                             "node.id",
@@ -123,18 +129,26 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void aBumpCountsIfItIsAheadOfTheClock() {
-        restore("--mark-compacted --bump-revision 4000000000000000").ok();
+    void aSoleMemberDoesNotStartAsOneOfSeveral() {
+        restore("--mark-compacted --bump-revision 1000000000").ok();
+        var pair = Map.of("cluster.members", "n1@127.0.0.1:1,n2@127.0.0.1:2");
+        assertSays(
+                "restored as a cluster of one",
+                assertThrows(ConcordException.OpenFailed.class, () -> open("default.etcd", pair))
+                        .toString());
         try (Concord member = open("default.etcd", Map.of())) {
-            assertTrue(member.store().put("key", Value.of(1)).revision() > 4_000_000_000_000_000L);
+            assertTrue(member.status().revision() > 1_000_000_000);
         }
     }
 
     @Test
     void onlyTheSameFileMembersAndTokenGiveTheSameClusterId() throws IOException {
         String id = clusterId("a" + PAIR);
-        assertEquals(id, clusterId("b --name b --initial-cluster b=http://b:1,a=http://a:1"));
-        assertNotEquals(id, clusterId("token --initial-cluster-token 2" + PAIR));
+        assertEquals(
+                id,
+                clusterId(
+                        "b --initial-cluster-token=t --name b --initial-cluster b=http://b:1,a=http://a:1"));
+        assertNotEquals(id, clusterId("token" + PAIR.replace("=t ", "=u ")));
         assertNotEquals(id, clusterId("members" + PAIR + ",c=http://c:1"));
         concord.member().store().put("key", Value.of("later"));
         backup = concord.member().backups().create(directory);
@@ -176,8 +190,7 @@ class SnapshotCommandsTest {
         "--initial-cluster default=a:1, expected http://HOST:PORT",
         "--initial-cluster default=http://a:1 --initial-advertise-peer-urls http://a:2, correct one",
         "--initial-advertise-peer-urls http://0.0.0.0:1, no member can connect",
-        "--bump-revision=-1, may only rise",
-        "--bump-revision 9223372036854775807, at most",
+        "'--initial-cluster default=http://a:1,b=http://b:1', need --initial-cluster-token",
         "-w yaml, must be one of"
     })
     void refusesWrongFlags(String flags, String message) {

@@ -19,9 +19,6 @@ import java.time.Duration;
 /// all that needs a clock is left to the first log entry: see [State#enter].
 public final class FirstState {
 
-    /// Leaves half of the revisions that JSON holds exactly.
-    private static final long REVISION_MAX = 1L << 52;
-
     private final State state = new State();
     private final long maxBytes;
 
@@ -63,17 +60,12 @@ public final class FirstState {
         state.attributes.set(name, attribute);
     }
 
-    /// Captures the finished state, `bump` revisions above that of its content.
-    public Image capture(long revision, long bump) {
-        if (bump < 0 || revision > REVISION_MAX - bump) {
-            throw new ConcordException.InvalidRequest(
-                    "revision %s cannot be bumped by %s: it may only rise, and at most to %s"
-                            .formatted(revision, bump, REVISION_MAX));
-        }
+    /// Captures the finished state, with the revision of its content.
+    public Image capture(long revision) {
         long time = state.progress.time();
         state.format = Codec.FORMAT;
-        state.progress.goOn(new Position(0, Position.START.index(), time), revision + bump);
-        state.history.start(revision + bump, time);
+        state.progress.goOn(new Position(0, Position.START.index(), time), revision);
+        state.history.start(revision, time);
         return StoreMachine.capture(state);
     }
 

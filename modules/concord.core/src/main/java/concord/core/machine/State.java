@@ -60,7 +60,7 @@ final class State {
     }
 
     /// Any other state gets its format from an entry.
-    private boolean isFirstState() {
+    boolean isFirstState() {
         return progress.position().index() == Position.START.index() && isBounded();
     }
 

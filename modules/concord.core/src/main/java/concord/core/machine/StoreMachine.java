@@ -373,6 +373,11 @@ public final class StoreMachine implements Machine {
         return capture(published.state);
     }
 
+    /// Whether a restored directory still waits for its first entry.
+    public boolean awaitsFirstEntry() {
+        return published.state.isFirstState();
+    }
+
     static Image capture(State now) {
         int format = now.format;
         Position position = now.progress.position();

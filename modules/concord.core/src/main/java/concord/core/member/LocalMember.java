@@ -106,6 +106,7 @@ public final class LocalMember implements AutoCloseable {
         FullStoreLog full = new FullStoreLog(this::memory, System.getLogger("concord"));
         machine.onApplied(full::applied);
         this.calls = new Calls(engine, machine, settings).onOverload(full::refused);
+        completeRestore();
         LocalBackups backups =
                 new LocalBackups(
                         calls,
@@ -306,6 +307,18 @@ public final class LocalMember implements AutoCloseable {
         for (int round = 0; round < rounds; round++) {
             calls.write(new Command.Tick(0), reply -> reply, context.timeout());
             calls.awaitBarrier(context.reading(Consistency.STRONG));
+        }
+    }
+
+    /// Callers should not see the revision and the TTLs that a restored directory has from its
+    /// file.
+    private void completeRestore() {
+        if (machine.awaitsFirstEntry() && engine.status().leader().isPresent()) {
+            try {
+                calls.write(new Command.Tick(0), reply -> reply, context.timeout());
+            } catch (ConcordException e) {
+                // the next leader's first tick completes it
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.ServiceLoader;
 
@@ -43,16 +44,15 @@ public record SnapshotFile(Path path) {
     /// Writes the data directory of one member of a new cluster, or nothing.
     ///
     /// @param settings see [EngineProvider#create]
-    /// @param bump the least distance of new revisions from the file's
     /// @param needsChecksum whether to refuse a file without one
     /// @throws ConcordException.Damaged if the file is damaged
-    public Summary restore(Settings settings, long bump, boolean needsChecksum) throws IOException {
+    public Summary restore(Settings settings, boolean needsChecksum) throws IOException {
         FirstState state = new FirstState(settings.get(Settings.STORE_MAX_BYTES));
         Summary summary =
                 isFromEtcd()
                         ? etcd().read(path, needsChecksum, new Loader(state))
-                        : summary(state.load(this::open));
-        try (Image image = state.capture(summary.revision(), bump)) {
+                        : summary(past(state.load(this::open)));
+        try (Image image = state.capture(summary.revision())) {
             linked(EngineProvider.class, "concord.raft").create(settings, image);
         }
         return summary;
@@ -76,6 +76,18 @@ public record SnapshotFile(Path path) {
 
     private InputStream open() throws IOException {
         return new BufferedInputStream(Files.newInputStream(path));
+    }
+
+    /// Log time would continue from the backup's, and never come back.
+    private static BackupFormat.Whole past(BackupFormat.Whole backup) {
+        Instant made = backup.about().createdAt();
+        if (made.isAfter(Instant.now().plus(Duration.ofHours(1)))) {
+            throw new ConcordException.Damaged(
+                    "it is dated "
+                            + made
+                            + ", which is in the future; correct this machine's clock, or use 'concord backup restore'");
+        }
+        return backup;
     }
 
     private static Summary summary(BackupFormat.Whole backup) {

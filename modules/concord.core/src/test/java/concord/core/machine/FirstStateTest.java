@@ -43,7 +43,7 @@ class FirstStateTest {
         FirstState state = new FirstState(1 << 20);
         state.load(backup());
         StoreMachine machine = new StoreMachine();
-        try (Image image = state.capture(1, 0)) {
+        try (Image image = state.capture(1)) {
             machine.restore(new ByteArrayInputStream(Driver.bytes(image)));
         }
 

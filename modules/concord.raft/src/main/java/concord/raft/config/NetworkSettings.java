@@ -243,11 +243,15 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
             return MutualTls.open(files.get(), settings, surroundings, LOG).forGrpc();
         }
         if (!settings.get(MemberFiles.CLIENT_CERT).toString().isEmpty()) {
-throw new ConcordException.InvalidRequest("raft.tls.client-cert would have no effect; set raft.tls.cert, raft.tls.key and raft.tls.ca too");
-}
-boolean isSelfSigned = settings.get(MutualTls.OPTIONS.selfSigned());
-List<String> secrets = isSelfSigned || settings.get(ClusterSettings.AUTOPILOT) ? secrets(settings) : List.of();
-if (secrets.isEmpty() && isSelfSigned) {
+            throw new ConcordException.InvalidRequest(
+                    "raft.tls.client-cert would have no effect; set raft.tls.cert, raft.tls.key and raft.tls.ca too");
+        }
+        boolean isSelfSigned = settings.get(MutualTls.OPTIONS.selfSigned());
+        List<String> secrets =
+                isSelfSigned || settings.get(ClusterSettings.AUTOPILOT)
+                        ? secrets(settings)
+                        : List.of();
+        if (secrets.isEmpty() && isSelfSigned) {
             secrets = List.of("known to everyone"); // encrypts, but keeps nobody out
         }
         MutualTls.OPTIONS.requireEnforced(settings, !secrets.isEmpty(), false);

@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.file.Sync;
@@ -31,6 +32,7 @@ public final class RestoredDirectory {
 
     private static final String UNFINISHED = "unfinished";
     private static final String UNUSED = "unused";
+    private static final String UNUSED_ALONE = "unused-alone";
 
     private RestoredDirectory() {}
 
@@ -58,8 +60,8 @@ public final class RestoredDirectory {
             GroupReplacement.forceTree(directory.raft());
             directory.join(id);
             directory.noteGroup(id);
-            format.put(STAGE, UNUSED);
             Sync.force(root.resolveSibling("."));
+            format.put(STAGE, peers.size() == 1 ? UNUSED_ALONE : UNUSED);
         } catch (IOException | RuntimeException e) {
             for (Path written : content(root)) {
                 for (Path path : DataDirectory.tree(written).reversed()) {
@@ -89,6 +91,24 @@ public final class RestoredDirectory {
         }
     }
 
+    private static String stage(Path root) throws IOException {
+        return DataDirectory.isUsed(root) ? new FormatFile(root).get(STAGE).orElse("") : "";
+    }
+
+    /// Refuses to start a sole member as one of several. Each of them would lead a cluster of its
+    /// own.
+    public static void requireFitting(Settings settings) throws IOException {
+        Path root = settings.get(Settings.DATA_DIR);
+        String members = settings.get(ClusterSettings.MEMBERS);
+        if (stage(root).equals(UNUSED_ALONE)
+                && !ClusterSettings.isStandalone(settings)
+                && (members.isEmpty() || MemberList.parse(members).peers().size() > 1)) {
+            throw new ConcordException.OpenFailed(
+                    root
+                            + " was restored as a cluster of one, but the settings expect more members. Restore each with --initial-cluster, or start this one alone once and add the others with empty directories");
+        }
+    }
+
     /// Gives a restored directory the cluster name of its first start, and a sole member its own
     /// name too. etcd's guides restore with other names than they start with.
     ///
@@ -96,12 +116,12 @@ public final class RestoredDirectory {
     static void adopt(DataDirectory directory, String node, String cluster) throws IOException {
         Path root = directory.root();
         FormatFile format = new FormatFile(root);
-        String stage = DataDirectory.isUsed(root) ? format.get(STAGE).orElse("") : "";
+        String stage = stage(root);
         if (stage.equals(UNFINISHED)) {
             throw new ConcordException.OpenFailed(
                     "the restore into " + root + " was interrupted: empty it, and restore again");
         }
-        if (stage.equals(UNUSED)) {
+        if (stage.startsWith(UNUSED)) {
             Path group = directory.group(directory.cluster().orElseThrow());
             List<Peer> peers =
                     StoredMembership.members(group).stream()

@@ -146,12 +146,12 @@ class MutualTlsTest {
         Supplier<GrpcTlsConfig> member =
                 () -> requireNonNull(NetworkSettings.of(Settings.parse(texts)).tls(surroundings));
         GrpcTlsConfig anyone = member.get();
-meet(anyone, member.get());
-texts.put("cluster.secret", "the-secret-of-this-test");
-assertThrows(SSLException.class, () -> meet(member.get(), anyone));
-texts.put("raft.tls.client-cert", "unused.pem");
-assertThrows(ConcordException.InvalidRequest.class, member::get);
-texts.remove("raft.tls.client-cert");
+        meet(anyone, member.get());
+        texts.put("cluster.secret", "the-secret-of-this-test");
+        assertThrows(SSLException.class, () -> meet(member.get(), anyone));
+        texts.put("raft.tls.client-cert", "unused.pem");
+        assertThrows(ConcordException.InvalidRequest.class, member::get);
+        texts.remove("raft.tls.client-cert");
         texts.put("raft.tls.allowed-cn", "n1");
         assertThrows(ConcordException.InvalidRequest.class, member::get);
     }

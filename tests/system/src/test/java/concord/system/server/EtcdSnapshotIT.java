@@ -179,7 +179,7 @@ class EtcdSnapshotIT {
                             });
             assertThrows(
                     ConcordException.Damaged.class,
-                    () -> file.restore(settings, 0, random.nextBoolean()),
+                    () -> file.restore(settings, random.nextBoolean()),
                     "seed " + SEED);
         }
         assertFalse(Files.exists(data));
