@@ -30,7 +30,6 @@ import concord.raft.commit.InFlightBatches;
 import concord.raft.commit.TraceSteps;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.RaftSettings;
-import concord.raft.config.StoredCluster;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DiskGuard;
 import concord.raft.disk.DiskSpace;

@@ -15,7 +15,6 @@ import concord.raft.config.ClusterName;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
-import concord.raft.config.StoredCluster;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.RestoredDirectory;
 import concord.raft.form.Capabilities;

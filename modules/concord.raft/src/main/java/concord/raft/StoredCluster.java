@@ -1,8 +1,9 @@
-package concord.raft.config;
+package concord.raft;
 
 import concord.core.ClusterSettings;
 import concord.core.Settings;
 import concord.core.request.Seat;
+import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.StoredMembership;
 import concord.raft.form.Agreement;
@@ -16,12 +17,12 @@ import java.util.Optional;
 
 /// With `cluster.initial-only`, the data directory decides whether a member without
 /// `cluster.members` is standalone. The addresses of the others are in its log.
-public final class StoredCluster {
+final class StoredCluster {
 
     private StoredCluster() {}
 
     /// Returns the settings of a cluster member, if the directory is that of one.
-    public static Settings resume(Settings given, DataDirectory directory) throws IOException {
+    static Settings resume(Settings given, DataDirectory directory) throws IOException {
         if (!given.get(ClusterSettings.INITIAL_ONLY) || !ClusterSettings.isStandalone(given)) {
             return given;
         }
@@ -61,13 +62,13 @@ public final class StoredCluster {
     ///
     /// @param known the member at the address that its cluster knows, which only `raft.advertise`
     ///   overrides
-    public static Settings networked(Settings given, Optional<Peer> known) {
+    static Settings networked(Settings given, Optional<Peer> known) {
         Peer self = known.orElseGet(() -> NetworkSettings.of(given).self());
         return given.toBuilder().set(ClusterSettings.MEMBERS, self.toString()).build();
     }
 
     /// Records durably that a standalone member has become a cluster of one.
-    public static void found(Settings networked, DataDirectory directory) throws IOException {
+    static void found(Settings networked, DataDirectory directory) throws IOException {
         Peer self = NetworkSettings.of(networked).self();
         String cluster = directory.cluster().orElseThrow().toString();
         directory.keepFormation(new Agreement(cluster, self.id(), List.of(self)).text());
