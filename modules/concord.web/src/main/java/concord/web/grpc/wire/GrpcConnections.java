@@ -323,8 +323,9 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             } finally {
                 ended = true;
                 connections.remove(context);
-                calls.forEach(LiveStream::connectionLost);
+                // First: interrupting a call in its write closes the socket, ahead of the GOAWAY.
                 writes.close();
+                calls.forEach(LiveStream::connectionLost);
             }
         }
 

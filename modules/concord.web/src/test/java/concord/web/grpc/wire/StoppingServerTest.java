@@ -156,14 +156,17 @@ class StoppingServerTest {
         }
     }
 
+    /// Repeated, because the error can overtake the thread that has sent the response.
     @Test
     void saysItOfAConnectionThatIsEndedForAnErrorToo() throws Exception {
-        try (FrameClient client = new FrameClient(endpoint.address())) {
-            client.call(1, "/concord.v1.Cluster/Status");
-            client.data(1, FrameClient.framed(new byte[0]));
-            client.trailers(1);
-            client.send(FrameClient.DATA, 0, 3, (byte) 1); // of a stream that has not begun
-            assertGone(1, PROTOCOL_ERROR, client);
+        for (int connection = 0; connection < 200; connection++) {
+            try (FrameClient client = new FrameClient(endpoint.address())) {
+                client.call(1, "/concord.v1.Cluster/Status");
+                client.data(1, FrameClient.framed(new byte[0]));
+                client.trailers(1);
+                client.send(FrameClient.DATA, 0, 3, (byte) 1); // of a stream that has not begun
+                assertGone(1, PROTOCOL_ERROR, client);
+            }
         }
     }
 
