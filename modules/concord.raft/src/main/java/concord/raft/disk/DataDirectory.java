@@ -288,6 +288,13 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         lock.close();
     }
 
+    /// Deletes a file, or a directory with all in it, if it exists.
+    static void deleteTree(Path root) throws IOException {
+        for (Path path : tree(root).reversed()) {
+            Files.delete(path);
+        }
+    }
+
     /// A directory and all its descendants, parents first.
     public static List<Path> tree(Path root) throws IOException {
         if (!Files.exists(root)) {

@@ -89,9 +89,7 @@ public final class GroupReplacement {
 
     /// Deletes a staged group that was never installed.
     public void discard() throws IOException {
-        for (Path path : DataDirectory.tree(staging).reversed()) {
-            Files.delete(path);
-        }
+        DataDirectory.deleteTree(staging);
         Sync.force(directory.root());
     }
 

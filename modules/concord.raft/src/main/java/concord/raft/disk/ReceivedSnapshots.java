@@ -64,9 +64,9 @@ public record ReceivedSnapshots(Path group) {
         Path snapshots = group.resolve(SNAPSHOTS);
         for (Path aside : aside().reversed()) {
             if (StoredMembership.hasAny(snapshots, SimpleStateMachineStorage.SNAPSHOT_REGEX)) {
-                deleteTree(aside);
+                DataDirectory.deleteTree(aside);
             } else {
-                deleteTree(snapshots);
+                DataDirectory.deleteTree(snapshots);
                 Files.move(aside, snapshots, StandardCopyOption.ATOMIC_MOVE);
             }
             Sync.force(group);
@@ -81,12 +81,6 @@ public record ReceivedSnapshots(Path group) {
             return files.filter(it -> it.getFileName().toString().startsWith(SNAPSHOTS + ".tmp"))
                     .sorted()
                     .toList();
-        }
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        for (Path path : DataDirectory.tree(root).reversed()) {
-            Files.delete(path);
         }
     }
 }

@@ -52,7 +52,7 @@ public final class RestoredDirectory {
                             + " is not empty. Nothing was changed; move it away, or choose another directory");
         }
         DataDirectory directory = DataDirectory.open(root, self.id(), name);
-        try (directory) {
+        try {
             FormatFile format = new FormatFile(root);
             format.put(STAGE, UNFINISHED);
             SingleMemberGroup.write(directory.group(id), self, START, image);
@@ -63,12 +63,14 @@ public final class RestoredDirectory {
             Sync.force(root.resolveSibling("."));
             format.put(STAGE, peers.size() == 1 ? UNUSED_ALONE : UNUSED);
         } catch (IOException | RuntimeException e) {
-            for (Path written : content(root)) {
-                for (Path path : DataDirectory.tree(written).reversed()) {
-                    Files.delete(path);
-                }
+            // The state goes first, while the lock and the stage still keep a member from it.
+            DataDirectory.deleteTree(directory.raft());
+            for (Path rest : content(root)) {
+                DataDirectory.deleteTree(rest);
             }
             throw e;
+        } finally {
+            directory.close();
         }
     }
 
