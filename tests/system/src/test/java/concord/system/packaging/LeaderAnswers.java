@@ -46,15 +46,14 @@ final class LeaderAnswers implements AutoCloseable {
         }
     }
 
-    /// The highest token so far, or 0.
-    long token() {
-        return highest.get();
+    /// Waits for the first leader, and returns the one with the highest token so far.
+    Shop awaitLeader() {
+        Await.until("a leader", () -> highest.get() > 0);
+        return requireNonNull(leaders.get(highest.get()));
     }
 
-    /// Waits for a leader whose token is above the given one.
-    Shop awaitAfter(long token) {
-        Await.until("a leader after token " + token, () -> token() > token);
-        return requireNonNull(leaders.get(token()));
+    void awaitOtherThan(Shop former) {
+        Await.until("another leader", () -> !awaitLeader().equals(former));
     }
 
     @Override

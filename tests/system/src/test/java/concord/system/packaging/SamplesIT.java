@@ -200,26 +200,31 @@ class SamplesIT {
             System.out.println(FlagDelays.measure(all, Integer.getInteger("shop.changes", 5)));
 
             try (LeaderAnswers answers = new LeaderAnswers(all)) {
-                Shop paused = answers.awaitAfter(0);
-                long token = answers.token();
+                Shop paused = answers.awaitLeader();
                 paused.signal("STOP");
-                Shop cut = answers.awaitAfter(token);
+                answers.awaitOtherThan(paused);
                 paused.signal("CONT");
                 shops.awaitTolerance();
 
-                token = answers.token();
+                Shop cut = answers.awaitLeader();
                 shops.cutOff(cut);
-                Shop killed = answers.awaitAfter(token);
+                answers.awaitOtherThan(cut);
                 shops.heal();
                 shops.awaitTolerance();
 
-                token = answers.token();
+                Shop killed = answers.awaitLeader();
                 shops.kill(killed);
-                Shop last = answers.awaitAfter(token);
-                assertTrue(List.of(paused, cut).contains(last), "a former leader leads again");
-                assertContains(
-                        "(?s)Granted.*Stopped dispatching.*Revoked.*Granted.*Stopped dispatching.*Revoked",
-                        last.stop());
+                answers.awaitOtherThan(killed);
+
+                // Four turns among three. Who leads twice depends on whose lease outlived the
+                // faults.
+                String turn = "(?s)Granted.*Stopped dispatching.*Revoked";
+                String last = answers.awaitLeader().stop();
+                assertContains(turn, last);
+                List<String> logs = all.stream().map(Shop::kill).toList();
+                assertTrue(
+                        logs.stream().anyMatch(Pattern.compile(turn + ".*Granted").asPredicate()),
+                        () -> "no former leader led again: " + logs);
             }
         }
     }
