@@ -14,7 +14,7 @@ program=${SERVER_PROGRAM:-$image/etcd/bin/etcd}
 scheme=http${SERVER_CERT:+s}
 
 # Most servers live for seconds, so a cheap start matters more than peak speed.
-export CONCORD_JAVA_OPTS=${CONCORD_JAVA_OPTS--XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces -XX:+UseSerialGC -Xmx1g}
+export CONCORD_JAVA_OPTS=${CONCORD_JAVA_OPTS--XX:TieredStopAtLevel=1 -XX:-VerifySharedSpaces -XX:+UseSerialGC -Xmx1g -Dconcord.warm-up=false}
 
 create() {
     local i client peer cluster=

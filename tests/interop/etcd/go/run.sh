@@ -5,6 +5,8 @@ set -euo pipefail
 . "$(dirname "$0")/../common.sh"
 "$here/go/build.sh" tests
 export out=$work/go ETCD_EXAMINED=$server
+# Two of these tests of etcd 3.4 ask for a lease without a user, which Concord refuses by default.
+export CONCORD_ETCD_ANONYMOUS_CALLS=true
 cd "$out/gopath/src/go.etcd.io/etcd"
 mkdir -p "$out/logs"
 
