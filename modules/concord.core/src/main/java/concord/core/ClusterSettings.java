@@ -231,7 +231,7 @@ public final class ClusterSettings {
         return Setting.optionalPath(
                 name,
                 what
-                        + ", in PEM format. When all three raft.tls.* are set, members use"
+                        + ", in PEM format. With raft.tls.ca, cert and key, members use"
                         + " mutual TLS.");
     }
 }

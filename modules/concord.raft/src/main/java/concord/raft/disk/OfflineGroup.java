@@ -228,8 +228,8 @@ public final class OfflineGroup implements AutoCloseable {
                         + next
                         + " follows "
                         + last
-                        + ". Nothing was changed. Recover another member, or start with an"
-                        + " empty data.dir and restore a backup (concord backup restore)");
+                        + ". Nothing was changed. Recover another member, or move data.dir aside,"
+                        + " start and restore a backup (concord backup restore)");
     }
 
     private List<LogSegmentPath> segments() throws IOException {

@@ -10,10 +10,11 @@ import java.nio.file.Path;
 public final class RepairAdvice {
 
     public static final String REBUILD =
-            "In a cluster, remove this member (concord cluster remove), empty its"
-                    + " data.dir, start it and add it again (concord cluster add): it receives"
-                    + " all data from the others. For a standalone member, start with an empty"
-                    + " data.dir and restore a backup (concord backup restore)";
+            "Move data.dir aside; by default it also holds the backups and the audit trail. In a"
+                    + " cluster, remove this member (concord cluster remove), start it and add it"
+                    + " again (concord cluster add), or with the autopilot just start it: it"
+                    + " receives all data from the others. Start a standalone member and restore a"
+                    + " backup (concord backup restore)";
 
     private RepairAdvice() {}
 

@@ -58,7 +58,7 @@ public final class Removal {
                         + node
                         + " was removed from cluster "
                         + cluster
-                        + ". To rejoin, empty its data.dir, start it and add it as a new member");
+                        + ". To rejoin, move its data.dir aside, start it and add it as a new member");
     }
 
     private boolean has(Collection<RaftPeer> peers) {
