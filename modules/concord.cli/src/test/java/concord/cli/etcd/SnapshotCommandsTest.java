@@ -132,10 +132,22 @@ class SnapshotCommandsTest {
     void aSoleMemberDoesNotStartAsOneOfSeveral() {
         restore("--mark-compacted --bump-revision 1000000000").ok();
         var pair = Map.of("cluster.members", "n1@127.0.0.1:1,n2@127.0.0.1:2");
-        assertSays(
-                "restored as a cluster of one",
-                assertThrows(ConcordException.OpenFailed.class, () -> open("default.etcd", pair))
-                        .toString());
+        var seed =
+                Map.of(
+                        "cluster.members",
+                        "n1@127.0.0.1:1",
+                        "cluster.autopilot",
+                        "true",
+                        "cluster.bootstrap-expect",
+                        "3");
+        for (var several : List.of(pair, seed)) {
+            assertSays(
+                    "restored as a cluster of one",
+                    assertThrows(
+                                    ConcordException.OpenFailed.class,
+                                    () -> open("default.etcd", several))
+                            .toString());
+        }
         try (Concord member = open("default.etcd", Map.of())) {
             assertTrue(member.status().revision() > 1_000_000_000);
         }

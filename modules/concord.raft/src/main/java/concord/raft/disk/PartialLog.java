@@ -112,8 +112,9 @@ public final class PartialLog {
                         + " holds only the beginning of its cluster's log: "
                         + self
                         + " was rebuilt, and stopped before it had caught up. Nothing was changed."
-                        + " Move data.dir aside, start the member with cluster.members and add it again"
-                        + " (concord cluster add). If all other members and all backups are lost,"
+                        + " Move data.dir aside, "
+                        + RepairAdvice.REJOIN
+                        + ". If all other members and all backups are lost,"
                         + " delete the file 'formation' to continue with this incomplete data");
     }
 }

@@ -9,12 +9,16 @@ import java.nio.file.Path;
 /// copy: the others rely on the entries that it has acknowledged.
 public final class RepairAdvice {
 
+    /// Without those settings, a member that founded its cluster would found a second one.
+    public static final String REJOIN =
+            "start it with cluster.members and cluster.join-only, and add it again (concord cluster add)";
+
     public static final String REBUILD =
             "Move data.dir aside; by default it also holds the backups and the audit trail. In a"
-                    + " cluster, remove this member (concord cluster remove), start it and add it"
-                    + " again (concord cluster add), or with the autopilot just start it: it"
-                    + " receives all data from the others. Start a standalone member and restore a"
-                    + " backup (concord backup restore)";
+                    + " cluster, remove this member (concord cluster remove), "
+                    + REJOIN
+                    + "; with the autopilot, just start it. It receives all data from the others."
+                    + " Start a standalone member, and restore a backup (concord backup restore)";
 
     private RepairAdvice() {}
 

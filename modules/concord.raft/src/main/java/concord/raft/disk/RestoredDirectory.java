@@ -47,11 +47,26 @@ public final class RestoredDirectory {
         List<Peer> peers = members.peers().stream().sorted(Comparator.comparing(Peer::id)).toList();
         ClusterId id = peers.size() == 1 ? ClusterId.random() : commonId(name + peers, image);
         if (!content(root).isEmpty()) {
-            throw new ConcordException.OpenFailed(
-                    root
-                            + " is not empty. Nothing was changed; move it away, or choose another directory");
+            throw notEmpty(root);
         }
-        DataDirectory directory = DataDirectory.open(root, self.id(), name);
+        try (DataDirectory directory = DataDirectory.open(root, self.id(), name)) {
+            if (directory.cluster().isPresent()) { // filled before the lock was taken
+                throw notEmpty(root);
+            }
+            write(directory, id, self, peers, image);
+        }
+    }
+
+    private static ConcordException notEmpty(Path root) {
+        return new ConcordException.OpenFailed(
+                root
+                        + " is not empty. Nothing was changed; move it away, or choose another directory");
+    }
+
+    private static void write(
+            DataDirectory directory, ClusterId id, Peer self, List<Peer> peers, Image image)
+            throws IOException {
+        Path root = directory.root();
         try {
             FormatFile format = new FormatFile(root);
             format.put(STAGE, UNFINISHED);
@@ -69,8 +84,6 @@ public final class RestoredDirectory {
                 DataDirectory.deleteTree(rest);
             }
             throw e;
-        } finally {
-            directory.close();
         }
     }
 
@@ -104,7 +117,9 @@ public final class RestoredDirectory {
         String members = settings.get(ClusterSettings.MEMBERS);
         if (stage(root).equals(UNUSED_ALONE)
                 && !ClusterSettings.isStandalone(settings)
-                && (members.isEmpty() || MemberList.parse(members).peers().size() > 1)) {
+                && (members.isEmpty()
+                        || settings.get(ClusterSettings.AUTOPILOT)
+                        || MemberList.parse(members).peers().size() > 1)) {
             throw new ConcordException.OpenFailed(
                     root
                             + " was restored as a cluster of one, but the settings expect more members. Restore each with --initial-cluster, or start this one alone once and add the others with empty directories");

@@ -1,5 +1,6 @@
 package concord.raft.members;
 
+import concord.raft.disk.RepairAdvice;
 import concord.raft.form.Introduction;
 import concord.raft.peer.Peer;
 import concord.raft.server.Lineup;
@@ -58,7 +59,8 @@ public final class Removal {
                         + node
                         + " was removed from cluster "
                         + cluster
-                        + ". To rejoin, move its data.dir aside, start it and add it as a new member");
+                        + ". To rejoin, move its data.dir aside, "
+                        + RepairAdvice.REJOIN);
     }
 
     private boolean has(Collection<RaftPeer> peers) {
