@@ -40,7 +40,10 @@ id_of() { at a member list | awk -F ', ' -v url="${peer[$1]}" '$4 == url { print
 holds() { [ "$(at "$1" get key --print-value-only)" = "$2" ]; }
 
 # refused TEXT COMMAND...
-refused() { [[ $(! "${@:2}" 2>&1) == *"$1"* ]] || fail "not refused with '$1': ${*:2}"; }
+refused() {
+    local said
+    said=$(! "${@:2}" 2>&1) && [[ $said == *"$1"* ]] || fail "not refused with '$1': ${*:2}"
+}
 
 # add NAME [FLAG]: keeps the variables that etcdctl prints for the new member.
 add() { await eval "at a member add $1 --peer-urls ${peer[$1]} ${2:-} >added"; }
@@ -54,7 +57,7 @@ join() {
 for name in a b c; do place $name; done
 start a --initial-cluster "a=${peer[a]}" --initial-cluster-token first
 await at a put key one
-lists a "started, a, ${peer[a]}, ${client[a]}, false"
+await lists a "started, a, ${peer[a]}, ${client[a]}, false"
 add b
 id=$(id_of b)
 lists a "$id, unstarted, , ${peer[b]}, , false"

@@ -79,7 +79,10 @@ class ReliabilityIT {
     @Test
     @Tag("long")
     void theAutopilotSurvivesASurgeWithAKill() throws Exception {
-        End end = run("--autopilot --rounds surge --only kill --calm 0 --seconds 1".split(" "));
+        End end =
+                run(
+                        "--autopilot --rounds surge --only kill --calm 0 --seconds 1 --election-timeout 2s"
+                                .split(" "));
         assertEquals(0, end.code(), end.output());
         assertTrue(end.output().contains("rounds: surge, with faults"), end.output());
         assertTrue(end.output().contains("reread the keys of 1 periods"), end.output());

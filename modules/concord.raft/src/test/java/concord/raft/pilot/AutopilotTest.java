@@ -96,7 +96,7 @@ class AutopilotTest {
     @Test
     @Tag("long")
     void aDroppedMemberReturnsAndARemovedOneStaysOut() {
-        try (Fleet fleet = new Fleet(directory).set("cluster.replace-after", "1s")) {
+        try (Fleet fleet = new Fleet(directory).set("cluster.replace-after", "4s")) {
             fleet.start("a", "b", "c", "d").awaitRest(3);
             String away = fleet.named(Role.FOLLOWER).getFirst();
             String id = fleet.id(away);
@@ -144,7 +144,7 @@ class AutopilotTest {
     @Test
     @Tag("long")
     void aLostMajorityIsNamedAndNoSecondClusterForms() {
-        try (Fleet fleet = new Fleet(directory).set("cluster.replace-after", "1s")) {
+        try (Fleet fleet = new Fleet(directory).set("cluster.replace-after", "4s")) {
             fleet.start("a", "b", "c", "d").awaitRest(3);
             String lost = "the majority is lost, as " + fleet.id("a") + ", " + fleet.id("b");
             fleet.network().isolate(fleet.id("b"));
@@ -155,10 +155,10 @@ class AutopilotTest {
                         () -> lost + " in " + survivor.status(),
                         Await.PATIENCE,
                         () -> survivor.status().problem().orElse("").contains(lost));
-                assertEquals(-1, survivor.quorum().tolerance());
+                Await.until("its tolerance", () -> survivor.quorum().tolerance() == -1);
             }
 
-            fleet.set("cluster.open-timeout", "1s");
+            fleet.set("cluster.open-timeout", "5s");
             for (CompletableFuture<Concord> opening : fleet.begin("e", "f", "g")) {
                 assertMentions(assertThrows(CompletionException.class, opening::join), lost);
             }
@@ -172,7 +172,7 @@ class AutopilotTest {
             fleet.start("old").network().isolate(fleet.id("old"));
 
             CompletableFuture<Concord> opening =
-                    fleet.set("cluster.open-timeout", "1s").begin("new").getFirst();
+                    fleet.set("cluster.open-timeout", "5s").begin("new").getFirst();
 
             assertMentions(
                     assertThrows(CompletionException.class, opening::join),

@@ -36,7 +36,7 @@ final class Fleet implements AutoCloseable {
     Fleet(Path directory) {
         this.directory = directory;
         set("cluster.autopilot", "true").set("cluster.bootstrap-expect", "3");
-        set("cluster.open-timeout", "40s");
+        set("cluster.open-timeout", "40s").set("raft.election-timeout", "1s");
     }
 
     /// Sets a setting for the instances that start later.
@@ -111,8 +111,14 @@ final class Fleet implements AutoCloseable {
     }
 
     String leader() {
-        Await.until(() -> "a leader", Await.PATIENCE, () -> named(Role.LEADER).size() == 1);
-        return named(Role.LEADER).getFirst();
+        var found = new CompletableFuture<String>();
+        Await.until(
+                "one leader",
+                () -> {
+                    List<String> leaders = named(Role.LEADER);
+                    return leaders.size() == 1 && found.complete(leaders.getFirst());
+                });
+        return found.join();
     }
 
     /// Waits until the running instances are all the members, and so many of them vote.
@@ -134,6 +140,7 @@ final class Fleet implements AutoCloseable {
 
     private static boolean isAtRest(Quorum quorum, List<String> ids, int voters) {
         return quorum.voters().size() == voters
+                && quorum.missing().isEmpty()
                 && Stream.concat(quorum.voters().stream(), quorum.learners().stream())
                         .sorted()
                         .toList()

@@ -39,10 +39,7 @@ class InterruptedSwapTest {
 
     @BeforeEach
     void form() {
-        fleet =
-                new Fleet(directory)
-                        .set("cluster.leave-on-stop", "true")
-                        .set("raft.election-timeout", "1s");
+        fleet = new Fleet(directory).set("cluster.leave-on-stop", "true");
         fleet.start("a", "b", "c", "d").awaitRest(3);
         leader = fleet.leader();
         stays = fleet.named(Role.FOLLOWER).getFirst();

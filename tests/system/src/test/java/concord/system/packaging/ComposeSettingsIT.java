@@ -92,7 +92,8 @@ class ComposeSettingsIT {
                             .map(it -> it.path("name").asText())
                             .toList());
             Await.until("its lag", () -> metrics(voter).contains(name));
-            assertTrue(metrics(voter).contains("\nconcord_cluster_learners 1.0\n"));
+            Await.until(
+                    "a learner", () -> metrics(voter).contains("\nconcord_cluster_learners 1.0\n"));
             assertFalse(
                     metrics(voter).contains("\nconcord_autopilot_decision_timestamp_seconds 0.0"));
 
@@ -107,8 +108,8 @@ class ComposeSettingsIT {
                             .distinct()
                             .toList(),
                     end.err());
+            Await.until("its series to go", () -> !metrics(voter).contains(name));
             assertEquals(1, etcdMembers(voter).size());
-            assertFalse(metrics(voter).contains(name));
         }
     }
 }

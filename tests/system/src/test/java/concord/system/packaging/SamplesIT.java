@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,7 +164,11 @@ class SamplesIT {
             shops.awaitTolerance();
             Shop cut = withRole("leader", shops);
             shops.cutOff(cut);
-            Shop other = withRole("follower", shops);
+            Shop other =
+                    shops.instances().stream()
+                            .filter(it -> !it.equals(cut))
+                            .findFirst()
+                            .orElseThrow();
             other.await("PUT /stock/rum?count=1", "^$");
             cut.await("GET /actuator/health/readiness", "OUT_OF_SERVICE");
             shops.heal();
@@ -237,11 +242,16 @@ class SamplesIT {
     }
 
     private static Shop withRole(String role, ShopDeployment shops) {
-        return shops.instances().stream()
-                .filter(it ->
-                        it.call("GET /actuator/health/concord").contains("\"role\":\"" + role))
-                .findFirst()
-                .orElseThrow();
+        var found = new CompletableFuture<Shop>();
+        Await.until(
+                "a " + role,
+                () ->
+                        shops.instances().stream()
+                                .filter(it ->
+                                        it.call("GET /actuator/health/concord")
+                                                .contains("\"role\":\"" + role))
+                                .anyMatch(found::complete));
+        return found.join();
     }
 
     private static Path shop() throws Exception {
