@@ -60,7 +60,7 @@ await_health() {
             [[ $(curl -sk --noproxy '*' --max-time 5 "$scheme://127.0.0.1:$client/health") == *true* ]]; then
             return
         fi
-        sleep 0.1
+        sleep 0.3
     done
     fail "member $1 of $dir did not become healthy. Its output ends with:"$'\n'"$(tail -20 "$dir/$1.out")"
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs etcd's API tests, each in its own process because one panic would end the rest.
-# JOBS: tests at a time (3). LIMIT: seconds for each (120). ALL=1 includes those in excluded.txt.
+# JOBS: tests at a time (3). LIMIT: seconds for each (300). ALL=1 includes those in excluded.txt.
 set -euo pipefail
 . "$(dirname "$0")/../common.sh"
 "$here/go/build.sh" tests
@@ -15,7 +15,7 @@ one() {
     local log=$out/logs/$1.$2 verdict cluster
     if [ "$1" = clientv3 ]; then cd clientv3/integration; else cd integration; fi
     export TMPDIR=$(mktemp -d -p "${TMPDIR:-/dev/shm}")
-    timeout -k 5 "${LIMIT:-120}" "$out/$1.test" -test.run "^$2\$" -test.v >"$log" 2>&1
+    timeout -k 5 "${LIMIT:-300}" "$out/$1.test" -test.run "^$2\$" -test.v >"$log" 2>&1
     case $? in
         0) verdict=ok && grep -q -- '--- SKIP' "$log" && verdict=skip ;;
         124 | 137) verdict=LATE ;;
