@@ -32,6 +32,8 @@ final class Node {
     private final AccessFace access;
     private final String cluster;
     private final long clusterId;
+    private final String name;
+    private final long ownHash;
     private volatile Sample sample;
 
     Node(Concord concord) {
@@ -39,6 +41,8 @@ final class Node {
         this.access = (AccessFace) concord.access();
         this.cluster = concord.cluster().identity().id();
         this.clusterId = number(cluster);
+        this.name = concord.status().node();
+        this.ownHash = number(cluster + '/' + name);
         this.sample = take();
     }
 
@@ -52,7 +56,7 @@ final class Node {
     }
 
     String name() {
-        return sample.status().node();
+        return name;
     }
 
     /// The id of a member of this cluster.
@@ -70,7 +74,7 @@ final class Node {
 
     /// The id of a member for which no seat was reserved.
     long hashOf(String name) {
-        return number(cluster + '/' + name);
+        return name.equals(this.name) ? ownHash : number(cluster + '/' + name);
     }
 
     List<Seat> seats(Consistency level) {
@@ -94,8 +98,7 @@ final class Node {
     }
 
     private Sample take() {
-        Status status = concord.status();
-        return new Sample(status, idOf(status.node()), System.nanoTime());
+        return new Sample(concord.status(), idOf(name), System.nanoTime());
     }
 
     boolean hasLeader() {

@@ -84,8 +84,10 @@ public record Limits(long own, LongSupplier common, int batchMax) {
             int compares, int operations, long bytes, long parts, long predicateBytes) {}
 
     private Size checked(Txn txn) {
-        long predicateBytes =
-                txn.compares().stream().mapToLong(it -> checked(it.condition())).sum();
+        long predicateBytes = 0;
+        for (var compare : txn.compares()) {
+            predicateBytes += checked(compare.condition());
+        }
         Size success = checked(txn.success());
         Size failure = checked(txn.failure());
         int compares = txn.compares().size() + Math.max(success.compares, failure.compares);

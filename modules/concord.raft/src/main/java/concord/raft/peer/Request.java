@@ -59,11 +59,14 @@ public final class Request {
         byte[] sender = from.getBytes(StandardCharsets.UTF_8);
         byte[] id = cluster.getBytes(StandardCharsets.UTF_8);
         byte[][] parents =
-                traces.stream()
-                        .limit(TRACES_MAX)
-                        .map(trace -> trace.traceparent().getBytes(StandardCharsets.US_ASCII))
-                        .filter(parent -> parent.length < 1 << Byte.SIZE)
-                        .toArray(byte[][]::new);
+                traces.isEmpty()
+                        ? new byte[0][]
+                        : traces.stream()
+                                .limit(TRACES_MAX)
+                                .map(trace ->
+                                        trace.traceparent().getBytes(StandardCharsets.US_ASCII))
+                                .filter(parent -> parent.length < 1 << Byte.SIZE)
+                                .toArray(byte[][]::new);
         int length = 2 + sender.length + id.length + content.length;
         for (byte[] parent : parents) {
             length += 1 + parent.length;

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// accumulated during its previous write. Under load, dozens of frames share one socket write, and
 /// no call waits for it. A lone call sends its short response itself ([#sendHeld]).
 ///
-/// The answer to a PING waits briefly for other frames. gRPC clients send one after each response,
-/// to size their window, and it would double the packets of a lone caller.
+/// The answer to a PING waits 20 ms, or until a large write. gRPC clients size their window with a
+/// PING after each response unless one is open, which would double the packets of short calls.
 ///
 /// Writers block while more than [#ROOM_BYTES] are pending, so a slow client costs at most twice
 /// that. After a write fails, all later writes fail.
@@ -38,6 +38,8 @@ final class CoalescingWriter implements WholeWriter {
 
     private static final int FIRST_BYTES = 4 << 10;
     private static final int WORTH_SENDING_BYTES = 4 << 10;
+    private static final int PING_BYTES = Frame.HEADER_BYTES + 8;
+
     private static final long CLOSE_MILLIS = 1_000;
 
     private static final Executor SOON =
@@ -60,7 +62,7 @@ final class CoalescingWriter implements WholeWriter {
     private @Nullable Thread sender;
     private boolean waiting;
     private boolean isFlushing;
-    private boolean isWakeScheduled;
+    private @Nullable BufferData heldPing;
     private boolean closing;
     private boolean ended;
     private @Nullable RuntimeException failure;
@@ -145,13 +147,17 @@ final class CoalescingWriter implements WholeWriter {
     public void writeNow(BufferData buffer) {
         lock.lock();
         try {
-            hold(buffer);
-            if (!isOnlyPing()) {
-                wake();
-            } else if (!isWakeScheduled) {
-                isWakeScheduled = true;
-                SOON.execute(this::wakeLate);
+            boolean isPing = isPing(buffer);
+            if (isPing && heldPing == null && length < ROOM_BYTES) {
+                heldPing = BufferData.create(buffer.readBytes());
+                SOON.execute(this::answerPing);
+                return;
             }
+            if (isPing || buffer.available() >= WORTH_SENDING_BYTES) {
+                answerPing();
+            }
+            hold(buffer);
+            wake();
         } finally {
             lock.unlock();
         }
@@ -163,18 +169,22 @@ final class CoalescingWriter implements WholeWriter {
         try {
             awaitRoom();
             check();
-            int more = buffer.available();
-            if (gathered.length - length < more) {
-                gathered = Arrays.copyOf(gathered, Math.max(2 * gathered.length, length + more));
-            }
-            int from = length;
-            length += buffer.read(gathered, from, more);
-            inspector.at(gathered, from, length);
-            if (sender == null) {
-                sender = Thread.ofVirtual().name("concord-writes").start(this::send);
-            }
+            append(buffer);
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void append(BufferData buffer) {
+        int more = buffer.available();
+        if (gathered.length - length < more) {
+            gathered = Arrays.copyOf(gathered, Math.max(2 * gathered.length, length + more));
+        }
+        int from = length;
+        length += buffer.read(gathered, from, more);
+        inspector.at(gathered, from, length);
+        if (sender == null) {
+            sender = Thread.ofVirtual().name("concord-writes").start(this::send);
         }
     }
 
@@ -222,10 +232,8 @@ final class CoalescingWriter implements WholeWriter {
         }
     }
 
-    private boolean isOnlyPing() {
-        return length >= Frame.HEADER_BYTES
-                && Frame.type(gathered, 0) == Frame.PING
-                && Frame.end(gathered, 0) == length;
+    private static boolean isPing(BufferData frames) {
+        return frames.available() == PING_BYTES && frames.get(Frame.TYPE_AT) == Frame.PING;
     }
 
     /// Wakes the sender if it has something to do.
@@ -236,11 +244,15 @@ final class CoalescingWriter implements WholeWriter {
         }
     }
 
-    private void wakeLate() {
+    private void answerPing() {
         lock.lock();
         try {
-            isWakeScheduled = false;
-            wake();
+            BufferData ping = heldPing;
+            heldPing = null;
+            if (ping != null && !closing && !ended) {
+                append(ping);
+                wake();
+            }
         } finally {
             lock.unlock();
         }
@@ -275,6 +287,7 @@ final class CoalescingWriter implements WholeWriter {
     public void close() {
         lock.lock();
         try {
+            answerPing();
             closing = true;
             if (sender == null) {
                 return;

@@ -44,12 +44,14 @@ final class Frames {
     /// Encodes a header block. Names must be lowercase.
     private static byte[] block(Map<String, String> fields) {
         var block = new ByteArrayOutputStream();
-        fields.forEach((name, value) -> {
-            block.write(0); // a literal without indexing, with a new name
-            text(block, name);
-            text(block, value);
-        });
+        fields.forEach((name, value) -> field(block, name, value));
         return block.toByteArray();
+    }
+
+    private static void field(ByteArrayOutputStream block, String name, String value) {
+        block.write(0); // a literal without indexing, with a new name
+        text(block, name);
+        text(block, value);
     }
 
     /// Writes a string literal without Huffman coding.
@@ -78,7 +80,7 @@ final class Frames {
     Frames begin(String requestId) {
         var block = new ByteArrayOutputStream(BEGIN.length + Frame.HEADER_BYTES + REQUEST_ID_BYTES);
         block.writeBytes(BEGIN);
-        block.writeBytes(block(Map.of(Refusal.REQUEST_ID, requestId)));
+        field(block, Refusal.REQUEST_ID, requestId);
         return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
     }
 

@@ -13,6 +13,7 @@ import concord.web.http.WrappedContext;
 import io.grpc.Status;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
+import io.helidon.common.socket.PeerInfo;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
@@ -36,7 +37,6 @@ import io.helidon.webserver.http2.spi.SubProtocolResult;
 import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.io.UncheckedIOException;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -260,7 +260,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 Consumer<LiveStream> atEnd) {
             Headers headers = head.metadata();
             Method<?, ?> method = methods.find(head.path());
-            SocketAddress remote = context.remotePeer().address();
+            PeerInfo peer = context.remotePeer();
             TraceContext parent = TraceHeaders.of(headers);
             Observation seen =
                     observer.begin(
@@ -268,7 +268,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                     Arrival.Entrance.GRPC,
                                     "POST",
                                     method == null ? "" : method.descriptor().getFullMethodName(),
-                                    remote,
+                                    peer.address(),
                                     parent));
             try {
                 if (method == null) {
@@ -288,7 +288,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                                 headers,
                                 new CurrentRequest(requestId, trace),
                                 Arrival.Entrance.GRPC,
-                                context.remotePeer(),
+                                peer,
                                 seen,
                                 budget,
                                 budget.response(),

@@ -10,6 +10,7 @@ import io.helidon.http.http2.Http2FrameTypes;
 import io.helidon.http.http2.Http2RstStream;
 import io.helidon.http.http2.Http2WindowUpdate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,11 @@ final class WholeCalls {
     private volatile long lastNanos = System.nanoTime();
     private volatile FlowControl.@Nullable Outbound borrowed;
 
+    /// Clients repeat their headers. Confined to the connection's thread.
+    private List<HeaderBlocks.Field> lastFields = List.of();
+
+    private @Nullable CallHead lastHead;
+
     /// @param out sends frames to the client
     WholeCalls(Host host, Streams streams, DataWriter out) {
         this.host = host;
@@ -80,7 +86,11 @@ final class WholeCalls {
                 || calls.size() >= MAX_CALLS) {
             return false;
         }
-        CallHead head = CallHead.of(fields);
+        if (!fields.equals(lastFields)) {
+            lastHead = CallHead.of(fields);
+            lastFields = new ArrayList<>(fields);
+        }
+        CallHead head = lastHead;
         if (head == null || !host.isUnary(head.path())) {
             return false;
         }

@@ -1,5 +1,6 @@
 package concord.web.grpc.wire;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -82,6 +83,19 @@ class CoalescingWriterTest {
         writes.close();
         assertEquals("abcde", socket.taken.toString(StandardCharsets.US_ASCII));
         assertEquals(2, socket.begun.get());
+    }
+
+    @Test
+    void allPingsAreAnsweredInOrderBeforeTheClose() {
+        var expected = new ByteArrayOutputStream();
+        socket.let.release(3);
+        for (byte number = 1; number <= 3; number++) {
+            byte[] ping = {0, 0, 8, Frame.PING, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, number};
+            expected.writeBytes(ping);
+            writes.writeNow(BufferData.create(ping));
+        }
+        writes.close();
+        assertArrayEquals(expected.toByteArray(), socket.taken.toByteArray());
     }
 
     @Test
