@@ -1,6 +1,7 @@
 package concord.system.compatibility;
 
 import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Range;
@@ -120,12 +121,16 @@ record Fixture(Path folder) {
         return lines;
     }
 
-    /// The key `changing` at every revision.
+    /// The key `changing` at every revision that is kept.
     static List<String> history(Concord concord) {
         List<String> lines = new ArrayList<>();
-        for (long revision = 1; revision <= concord.status().revision(); revision++) {
-            var entry = concord.store().get(Key.of("changing"), revision);
-            lines.add(line(revision, entry.map(Fixture::describe).orElse("absent")));
+        for (long revision = concord.status().revision(); revision > 0; revision--) {
+            try {
+                var entry = concord.store().get(Key.of("changing"), revision);
+                lines.addFirst(line(revision, entry.map(Fixture::describe).orElse("absent")));
+            } catch (ConcordException.Compacted e) {
+                break;
+            }
         }
         return lines;
     }

@@ -6,7 +6,9 @@ import concord.core.Concord;
 import concord.core.Index;
 import concord.core.Key;
 import concord.core.Lifetime;
+import concord.core.Predicate;
 import concord.core.Put;
+import concord.core.Query;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Txn;
@@ -17,6 +19,7 @@ import concord.core.auth.Permission;
 import concord.core.auth.Tokens;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +48,7 @@ final class FixtureWriter {
         }
 
         Concord concord = fixture.open(true);
+        concord.backups().continueAbove(0);
         fill(concord, "log");
         try (OutputStream backup = Files.newOutputStream(fixture.backup())) {
             concord.backups().create(backup);
@@ -104,6 +108,7 @@ final class FixtureWriter {
                                         Put.of("range/1", Value.of(4)),
                                         Put.of("range/2", Value.of(5)))));
         store.deleteRange(Range.between("range/1", "range/2"));
+        fillRawJsonWithAToken(concord, name);
 
         concord.access()
                 .roles()
@@ -111,5 +116,27 @@ final class FixtureWriter {
         Tokens tokens = concord.access().tokens();
         tokens.revoke(tokens.create("revoked", List.of(name)).token().id());
         return tokens.create(name, List.of(name), MONTH).secret();
+    }
+
+    /// The token puts a permit into each command.
+    private static void fillRawJsonWithAToken(Concord concord, String name) {
+        concord.store().indexes().create(Index.of("zones-" + name, "/zone").includingRaw());
+        Grant grant = Grant.onPrefix("raw/", Permission.READ, Permission.WRITE, Permission.DELETE);
+        concord.access().roles().put(new AccessRole("writer", List.of(grant)));
+        Store store =
+                concord.as(
+                                concord.access()
+                                        .tokens()
+                                        .create("writer-" + name, List.of("writer"))
+                                        .secret())
+                        .store();
+        for (String zone : List.of("kept", "deleted")) {
+            store.put(
+                    "raw/" + name + "/" + zone,
+                    Value.raw(("{ \"zone\": \"" + zone + "\" }").getBytes(StandardCharsets.UTF_8)));
+        }
+        store.deleteWhere(
+                Query.withPrefix("raw/")
+                        .where(Predicate.equal("/zone", Value.of("deleted")).includingRaw()));
     }
 }
