@@ -75,8 +75,8 @@ def grpc(run):
 
 @section("etcd", "go", image=True)
 def light(run):
-    few = min(run.rounds, 3)
-    closed, opened = run("light", "closed", run.rounds), run("light", "open", few)
+    few, many = min(run.rounds, 3), 5 if run.length >= 2 else 2  # New clusters differ most from each other.
+    closed, opened = run("light", "closed", many), run("light", "open", few)
     figures = {"put/1": "put, 1 client", "put/16": "put, 16 clients", "put/100": "put, 100 clients",
                "get/1": "linearizable get, 1 client", "get/16": "linearizable get, 16 clients"}
     figures = [(load, label, "rate", rate) for load, label in figures.items()] + [
@@ -95,7 +95,7 @@ def light(run):
     return "\n\n".join([
         table(["Load", "Concord", etcd_version(), "Ratio", "Ratio in the rounds"], rows),
         table(["Fixed rate", "Delay", "Concord's p50", "etcd's p50", "Concord's p99", "etcd's p99"], latencies, labels=2),
-        f"{rounds(run)} ({few} at a fixed rate), each on new clusters."])
+        f"Medians of {many} rounds ({few} at a fixed rate), each on new clusters."])
 
 
 @section(image=True)
