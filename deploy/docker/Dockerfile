@@ -1,6 +1,6 @@
 # Concord in a container. The context is the folder that has the archive of a release or of a build
 # with -Darchive (jlink/target):
-#   docker build -f deploy/docker/Dockerfile --build-arg VERSION=0.1.0 -t concord jlink/target
+#   docker build -f deploy/docker/Dockerfile --build-arg VERSION=0.2.0 -t concord jlink/target
 FROM debian:trixie-slim
 
 ARG VERSION
