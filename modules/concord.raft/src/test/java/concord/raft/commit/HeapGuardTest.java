@@ -10,7 +10,6 @@ import concord.raft.heap.HeapMonitor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// The thresholds of a full heap and the requests that it rejects.
@@ -23,11 +22,7 @@ class HeapGuardTest {
 
     HeapGuardTest() {
         committer.connect(line::add);
-    }
-
-    @AfterEach
-    void close() {
-        guard.close();
+        guard.close(); // a real collection would find room, and end the refusals
     }
 
     private void collected(int percentLeft, boolean full) {
