@@ -1,5 +1,6 @@
 package concord.web.grpc.wire;
 
+import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import io.helidon.http.WritableHeaders;
@@ -54,6 +55,7 @@ record CallHead(String path, Headers metadata) {
             }
             metadata.add(HeaderNames.createFromLowercase(field.name()), field.value());
         }
+        metadata.forEach(Header::allValues); // Helidon fills these lazily, and calls share them
         return CallHeaders.isCall(metadata) ? new CallHead(path, metadata) : null;
     }
 

@@ -153,7 +153,7 @@ final class CoalescingWriter implements WholeWriter {
                 SOON.execute(this::answerPing);
                 return;
             }
-            if (isPing || buffer.available() >= WORTH_SENDING_BYTES) {
+            if (isPing) {
                 answerPing();
             }
             hold(buffer);
@@ -169,6 +169,9 @@ final class CoalescingWriter implements WholeWriter {
         try {
             awaitRoom();
             check();
+            if (buffer.available() >= WORTH_SENDING_BYTES) {
+                answerPing();
+            }
             append(buffer);
         } finally {
             lock.unlock();

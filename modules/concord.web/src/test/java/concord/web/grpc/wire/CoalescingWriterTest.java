@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,6 +97,16 @@ class CoalescingWriterTest {
         }
         writes.close();
         assertArrayEquals(expected.toByteArray(), socket.taken.toByteArray());
+    }
+
+    @Test
+    void aPingIsAnsweredBeforeALargeResponse() {
+        byte[] ping = {0, 0, 8, Frame.PING, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
+        socket.let.release(2);
+        writes.writeNow(BufferData.create(ping));
+        writes.hold(BufferData.create(new byte[8 << 10]));
+        writes.close();
+        assertArrayEquals(ping, Arrays.copyOf(socket.taken.toByteArray(), ping.length));
     }
 
     @Test
