@@ -140,7 +140,17 @@ class SnapshotCommandsTest {
                         "true",
                         "cluster.bootstrap-expect",
                         "3");
-        for (var several : List.of(pair, seed)) {
+        var discovered =
+                Map.of(
+                        "cluster.members",
+                        "n1@127.0.0.1:1",
+                        "cluster.discovery",
+                        "dns",
+                        "cluster.dns-name",
+                        "localhost:2",
+                        "cluster.bootstrap-expect",
+                        "3");
+        for (var several : List.of(pair, seed, discovered)) {
             assertSays(
                     "restored as a cluster of one",
                     assertThrows(

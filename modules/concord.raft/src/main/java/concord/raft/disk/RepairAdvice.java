@@ -11,13 +11,13 @@ public final class RepairAdvice {
 
     /// Without those settings, a member that founded its cluster would found a second one.
     public static final String REJOIN =
-            "start it with cluster.members and cluster.join-only, and add it again (concord cluster add)";
+            "start it with cluster.join-only and the others in cluster.members or discovery, and add it again (concord cluster add)";
 
     public static final String REBUILD =
             "Move data.dir aside; by default it also holds the backups and the audit trail. In a"
                     + " cluster, remove this member (concord cluster remove), "
                     + REJOIN
-                    + "; with the autopilot, just start it. It receives all data from the others."
+                    + ". The autopilot removes and adds it for you. It receives all data from the others."
                     + " Start a standalone member, and restore a backup (concord backup restore)";
 
     private RepairAdvice() {}

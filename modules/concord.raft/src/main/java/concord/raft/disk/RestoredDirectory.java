@@ -119,6 +119,7 @@ public final class RestoredDirectory {
                 && !ClusterSettings.isStandalone(settings)
                 && (members.isEmpty()
                         || settings.get(ClusterSettings.AUTOPILOT)
+                        || settings.get(ClusterSettings.BOOTSTRAP_EXPECT) > 1
                         || MemberList.parse(members).peers().size() > 1)) {
             throw new ConcordException.OpenFailed(
                     root
