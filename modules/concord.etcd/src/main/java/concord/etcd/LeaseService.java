@@ -12,6 +12,7 @@ import concord.etcd.pb.LeaseId;
 import concord.etcd.pb.LeaseListResponse;
 import concord.etcd.pb.LeaseResponse;
 import concord.etcd.pb.LeaseTimeToLiveRequest;
+import concord.web.LeaseSizes;
 import concord.web.grpc.wire.Inbox;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -138,7 +139,9 @@ record LeaseService(Node node, Duration minTtl) {
                 response(id, Math.max(0, left.minusNanos(1).toSeconds()))
                         .setGrantedTTL(seconds(lease.get()));
         if (request.getKeys()) {
-            client.ask(new LeaseRequest.Keys(id), Consistency.EVENTUAL)
+            var keys = new LeaseRequest.Keys(id);
+            client.call()
+                    .read(() -> client.ask(keys, Consistency.EVENTUAL), LeaseSizes::ofKeys)
                     .forEach(key -> response.addKeys(Keys.bytes(key)));
         }
         return response.build();
@@ -146,7 +149,10 @@ record LeaseService(Node node, Duration minTtl) {
 
     private Message list(Client client) {
         var response = LeaseListResponse.newBuilder();
-        client.ask(new LeaseRequest.ListAll()).stream()
+        client
+                .call()
+                .read(() -> client.ask(new LeaseRequest.ListAll()), LeaseSizes::ofLeases)
+                .stream()
                 .sorted(Comparator.comparing(Lease::expiresAt))
                 .forEach(it -> response.addLeases(LeaseId.newBuilder().setID(it.id())));
         return response.setHeader(node.header()).build();

@@ -63,21 +63,42 @@ final class LeaseRoutes {
 
     private Answer list(Exchange exchange) {
         Store store = resolver.store(exchange);
-        List<Lease> all = store.leases().list();
         if (exchange.query().flag(WITH_KEYS)) {
-            Store local = store.reading(Consistency.EVENTUAL); // the list has passed the barrier
-            List<Survey> surveys = all.stream().map(lease -> Survey.of(lease, local)).toList();
-            return Answer.ok(data ->
-                    data.objects("leases", surveys, (json, it) -> it.writeTo(json, store.now())));
+            List<Survey> surveys = exchange.read(() -> Survey.all(store), Survey::bytes);
+            return Answer.ok(
+                    Survey.bytes(surveys),
+                    data ->
+                            data.objects(
+                                    "leases",
+                                    surveys,
+                                    (json, it) -> it.writeTo(json, store.now())));
         }
-        return Answer.ok(data ->
-                data.objects("leases", all, (json, lease) -> write(json, lease, store.now())));
+        List<Lease> all = exchange.read(store.leases()::list, LeaseSizes::ofLeases);
+        return Answer.ok(
+                LeaseSizes.ofLeases(all),
+                data ->
+                        data.objects(
+                                "leases", all, (json, lease) -> write(json, lease, store.now())));
     }
 
     /// A lease with a summary of its keys, of which it can have very many.
     ///
     /// @param queued the keys that end in the lease's id, as in etcd's locks and elections
     private record Survey(Lease lease, int count, Optional<Key> first, List<Key> queued) {
+
+        static List<Survey> all(Store store) {
+            Store local = store.reading(Consistency.EVENTUAL); // the list passes the barrier
+            return store.leases().list().stream().map(lease -> of(lease, local)).toList();
+        }
+
+        static long bytes(List<Survey> surveys) {
+            return surveys.stream()
+                    .mapToLong(it ->
+                            LeaseSizes.ITEM_BYTES
+                                    + it.first.map(Key::length).orElse(0)
+                                    + LeaseSizes.ofKeys(it.queued))
+                    .sum();
+        }
 
         static Survey of(Lease lease, Store store) {
             List<Key> keys = store.leases().keys(lease.id());
@@ -104,11 +125,13 @@ final class LeaseRoutes {
                 store.leases()
                         .get(id)
                         .orElseThrow(() -> Failure.notFound("there is no lease " + id).exception());
-        List<Key> keys = store.leases().keys(id);
-        return Answer.ok(data -> {
-            write(data, lease, store.now());
-            data.objects("keys", keys, EntryJson::key);
-        });
+        List<Key> keys = exchange.read(() -> store.leases().keys(id), LeaseSizes::ofKeys);
+        return Answer.ok(
+                LeaseSizes.ofKeys(keys),
+                data -> {
+                    write(data, lease, store.now());
+                    data.objects("keys", keys, EntryJson::key);
+                });
     }
 
     private Answer revoke(Exchange exchange) {

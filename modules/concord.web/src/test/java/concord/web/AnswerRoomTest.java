@@ -3,7 +3,9 @@ package concord.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Lifetime;
 import concord.core.Settings;
+import concord.core.Store;
 import concord.core.Value;
 import concord.testkit.Await;
 import concord.web.http.Answer;
@@ -98,6 +100,26 @@ class AnswerRoomTest {
                     server.get("/kv/other?timeout=50ms"));
         }
         Await.until("the room is free", () -> server.heldBytes() == 0);
+    }
+
+    @Test
+    void isNeededByLongListsOfLeasesAndOfTheirKeys() throws Exception {
+        Store store = server.concord().store();
+        long id = store.leases().grant(NEVER).id();
+        for (int i = 0; i < 80_000; i++) {
+            store.put("key" + i, Value.of(i), Lifetime.lease(id));
+            store.leases().grant(NEVER);
+        }
+        var lists = List.of("/leases?", "/leases?with_keys=true&", "/leases/" + id + "?");
+        try (Wire _ = stalled(GET, 1);
+                Wire _ = stalled(GET, 2)) {
+            for (String list : lists) {
+                assertEquals(429, server.get(list + "timeout=50ms").statusCode(), list);
+            }
+        }
+        for (String list : lists) {
+            assertTrue(server.get(list + "timeout=20s").body().endsWith("}]}}"), list);
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import concord.proto.v1.ListLeasesRequest;
 import concord.proto.v1.ListLeasesResponse;
 import concord.proto.v1.RevokeRequest;
 import concord.proto.v1.RevokeResponse;
+import concord.web.LeaseSizes;
 import concord.web.grpc.wire.Call;
 import concord.web.grpc.wire.Method;
 import concord.web.grpc.wire.Refusal;
@@ -84,15 +85,17 @@ final class LeaseService {
                                                 "there is no lease " + request.getId())
                                         .exception());
         var response = InfoResponse.newBuilder().setLease(Leases.message(lease, store.now()));
-        store.leases().keys(request.getId()).forEach(key -> response.addKeys(Entries.bytes(key)));
+        call.read(() -> store.leases().keys(request.getId()), LeaseSizes::ofKeys)
+                .forEach(key -> response.addKeys(Entries.bytes(key)));
         return response.build();
     }
 
     private ListLeasesResponse list(Call call, ListLeasesRequest request) {
         Store store = resolver.store(call, request.getConsistency());
+        List<Lease> all = call.read(store.leases()::list, LeaseSizes::ofLeases);
         Instant now = store.now();
         var response = ListLeasesResponse.newBuilder();
-        store.leases().list().forEach(lease -> response.addLeases(Leases.message(lease, now)));
+        all.forEach(lease -> response.addLeases(Leases.message(lease, now)));
         return response.build();
     }
 }

@@ -2,9 +2,12 @@ package concord.web.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.core.Lifetime;
 import concord.core.Settings;
+import concord.core.Store;
 import concord.core.Value;
 import concord.proto.v1.GetRequest;
+import concord.proto.v1.InfoRequest;
 import concord.proto.v1.KvGrpc;
 import concord.testkit.Await;
 import concord.web.CallServer;
@@ -13,6 +16,7 @@ import concord.web.grpc.wire.FrameClient;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -56,6 +60,11 @@ class LargeCallsTest {
 
     /// A client that stalls when its window is used up, or else its socket.
     private FrameClient stalled(int window) throws IOException {
+        return stalled(window, "Kv/Get", GET.toByteArray(), LARGE);
+    }
+
+    private FrameClient stalled(int window, String method, byte[] request, long held)
+            throws IOException {
         long before = server.endpoint().heldBytes();
         FrameClient client = new FrameClient(server.endpoint().address());
         client.send(
@@ -64,9 +73,9 @@ class LargeCallsTest {
                 0,
                 ByteBuffer.allocate(6).putShort(INITIAL_WINDOW_SIZE).putInt(window).array());
         client.send(FrameClient.WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(window).array());
-        client.call(1, "/concord.v1.Kv/Get");
-        client.data(1, FrameClient.framed(GET.toByteArray()));
-        Await.until("it is held", () -> server.endpoint().heldBytes() >= before + LARGE);
+        client.call(1, "/concord.v1." + method);
+        client.data(1, FrameClient.framed(request));
+        Await.until("it is held", () -> server.endpoint().heldBytes() >= before + held);
         return client;
     }
 
@@ -79,6 +88,18 @@ class LargeCallsTest {
         for (var read : reads) {
             assertEquals(LARGE, read.get().getEntry().getValue().getRaw().size());
         }
+    }
+
+    @Test
+    void theKeysOfALeaseTakeRoom() throws Exception {
+        Store store = server.concord().store();
+        long id = store.leases().grant(Duration.ofHours(1)).id();
+        for (int i = 0; i < 1000; i++) {
+            store.put("k".repeat(1000) + i, Value.of(i), Lifetime.lease(id));
+        }
+        byte[] request = InfoRequest.newBuilder().setId(id).build().toByteArray();
+        stalled(1 << 10, "Lease/Info", request, 1_000_000).close();
+        Await.until("the room is free", () -> server.endpoint().heldBytes() == 0);
     }
 
     @Test
