@@ -16,6 +16,7 @@ import concord.json.Seconds;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Failure;
+import concord.web.http.LeaseSizes;
 import concord.web.http.Route;
 import java.time.Duration;
 import java.time.Instant;

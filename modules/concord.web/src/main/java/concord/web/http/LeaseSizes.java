@@ -1,4 +1,4 @@
-package concord.web;
+package concord.web.http;
 
 import concord.core.Key;
 import concord.core.Lease;
@@ -7,7 +7,8 @@ import java.util.List;
 /// Estimates the memory of the responses about leases, whose lists have no limit.
 public final class LeaseSizes {
 
-    static final long ITEM_BYTES = 128;
+    /// The bytes of a lease, or of a key without its content.
+    public static final long ITEM_BYTES = 128;
 
     private LeaseSizes() {}
 
