@@ -57,11 +57,17 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     /// @throws ConcordException.OpenFailed if it is in use, is not writable, or belongs to another
     ///   member or a newer version
     public static DataDirectory open(Path path, String node, String cluster) {
+        return open(path, node, cluster, () -> {});
+    }
+
+    /// @param check runs under the lock, before anything is changed
+    static DataDirectory open(Path path, String node, String cluster, Runnable check) {
         Path root = path.toAbsolutePath().normalize();
         @Nullable ProcessLock lock = null;
         try {
             makeDirectory(root);
             lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
+            check.run();
             DataDirectory directory = new DataDirectory(root, lock);
             RestoredDirectory.adopt(directory, node, cluster);
             new FormatFile(root).require(FORMAT, node, cluster);

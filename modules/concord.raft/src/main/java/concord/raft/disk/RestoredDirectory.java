@@ -45,15 +45,19 @@ public final class RestoredDirectory {
         String name = settings.get(Settings.CLUSTER_NAME);
         Path root = settings.get(Settings.DATA_DIR).toAbsolutePath().normalize();
         List<Peer> peers = members.peers().stream().sorted(Comparator.comparing(Peer::id)).toList();
-        ClusterId id = peers.size() == 1 ? ClusterId.random() : commonId(name + peers, image);
         if (!content(root).isEmpty()) {
             throw notEmpty(root);
         }
-        try (DataDirectory directory = DataDirectory.open(root, self.id(), name)) {
-            if (directory.cluster().isPresent()) { // filled before the lock was taken
-                throw notEmpty(root);
-            }
+        ClusterId id = peers.size() == 1 ? ClusterId.random() : commonId(name + peers, image);
+        try (var directory = DataDirectory.open(root, self.id(), name, () -> requireUnused(root))) {
             write(directory, id, self, peers, image);
+        }
+    }
+
+    /// Another process may have filled the directory before this one took the lock.
+    private static void requireUnused(Path root) {
+        if (DataDirectory.isUsed(root)) {
+            throw notEmpty(root);
         }
     }
 

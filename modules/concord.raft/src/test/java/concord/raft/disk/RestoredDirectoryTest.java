@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class RestoredDirectoryTest {
@@ -51,6 +53,30 @@ class RestoredDirectoryTest {
     void aFailedRestoreLeavesTheDirectoryEmpty() throws IOException {
         assertThrows(IOException.class, () -> restore(false));
         assertEquals(List.of(root), DataDirectory.tree(root));
+    }
+
+    private record Empty(Executable onWrite, Position position) implements Image {
+        @Override
+        public void writeTo(OutputStream target) {
+            assertDoesNotThrow(onWrite);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private void restore(String members, Executable onWrite) throws IOException {
+        RestoredDirectory.create(
+                settings(), MemberList.parse(members), new Empty(onWrite, Position.START));
+    }
+
+    @Test
+    void aRestoreThatAnotherOvertakesChangesNothing() throws IOException {
+        Executable other = () -> restore("a@127.0.0.1:1", () -> {});
+        assertThrows(
+                ConcordException.OpenFailed.class,
+                () -> restore("a@127.0.0.1:1,b@127.0.0.1:2", other));
+        assertEquals("unused-alone", new FormatFile(root).get("restore").orElse(""));
     }
 
     @Test
