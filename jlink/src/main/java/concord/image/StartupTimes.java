@@ -49,6 +49,7 @@ public final class StartupTimes {
         }
         trial(trials.keySet().iterator().next()); // warms up this process
         for (int round = 0; round < Integer.parseInt(arguments[0]); round++) {
+            System.err.printf("Round %s of %s%n", round + 1, arguments[0]);
             for (var candidate : trials.entrySet()) {
                 candidate.getValue().add(trial(candidate.getKey()));
             }
