@@ -14,7 +14,7 @@ mask() {
     sed -E -e '/^\{"level":"info"/d' -e "s|$data|DIR|g" \
         -e 's/"(cluster_id|member_id|raft_term|ID|lease|leader|hash)":[0-9]+/"\1":_/g' \
         -e 's/"(raftIndex|raftTerm|raftAppliedIndex|dbSize|dbSizeInUse)":[0-9]+/"\1":_/g' \
-        -e 's/"(ts|version)":"[^"]*"/"\1":_/' -e 's/client-[0-9a-f-]{36}/CLIENT/' \
+        -e 's/"(ts|version)":"[^"]*"/"\1":_/' -e 's/client-[0-9a-f-]{36}|0x[0-9a-f]{8,}/CLIENT/' \
         -e 's/127\.0\.0\.1:[0-9]+/ADDRESS/g' -e 's/took = .*/took = _/' \
         -e 's/remaining\([0-9]+s\)/remaining(_)/' -e 's/[0-9a-f]{16}/ID/g' -e 's,^(name2|post)/[0-9a-f]+$,\1/ID,'
 }

@@ -112,7 +112,8 @@ await at a put key three
 step "a snapshot is restored on three members"
 
 crash b c
-await lists a "started, c,"
+# From 3.5 on, etcdctl asks for a linearizable list, which needs the majority.
+await eval "curl -fs ${client[a]}/v3/cluster/member/list -d {} | grep ${peer[c]}"
 crash a
 start a --force-new-cluster
 await holds a three

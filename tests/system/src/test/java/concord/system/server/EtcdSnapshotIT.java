@@ -43,7 +43,7 @@ class EtcdSnapshotIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final String ROOT = " --user root:secret";
 
-    /// Longer than the 72 bytes that bcrypt reads.
+    /// Longer than the password, whose 72 bytes are all that bcrypt reads.
     private static final String READER = " --user reader:" + "long".repeat(20);
 
     @TempDir static Path directory;
@@ -78,7 +78,7 @@ class EtcdSnapshotIT {
                             "del --prefix k/1",
                             "put k/1 again",
                             "user add root:secret",
-                            READER.replace(" --user", "user add"),
+                            "user add reader:" + "long".repeat(18),
                             "user add certified --no-password",
                             "role add readers",
                             "role grant-permission readers --prefix read k/",
