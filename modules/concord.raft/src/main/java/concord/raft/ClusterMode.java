@@ -233,7 +233,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private void enter(ClusterId joined, Collection<Peer> members) throws IOException {
         assert directory.cluster().equals(Optional.of(joined))
                 : "a member votes only in a cluster whose id it has on disk (dissertation, §3.8)";
-        raft.join(joined, members);
+        raft.join(joined, members, member.observer()::logSynced);
         Membership membership =
                 new Membership(
                         self.id(),

@@ -140,7 +140,12 @@ final class SoloMode implements RaftMode {
         assert log.lastIndex() > logEnd
                 : "a leader commits an entry of its own term before it serves (Raft paper, §8)";
         var started =
-                new SoloWriter(log, machine, member.clock(), member.common().now().commandFormat());
+                new SoloWriter(
+                        log,
+                        machine,
+                        member.clock(),
+                        member.common().now().commandFormat(),
+                        member.observer());
         writer = started;
         machine.notifyTermIndexUpdated(log.term(), log.lastIndex());
         member.clock().lead();

@@ -40,6 +40,11 @@ final class LateObservers implements Observer, OperationObserver {
     }
 
     @Override
+    public void logSynced(long nanos) {
+        all.forEach(it -> it.logSynced(nanos));
+    }
+
+    @Override
     public Optional<String> problem() {
         return all.stream().flatMap(it -> it.problem().stream()).findFirst();
     }

@@ -93,6 +93,13 @@ public final class Observers implements Observer {
         }
     }
 
+    @Override
+    public void logSynced(long nanos) {
+        for (Observer observer : all) {
+            observer.logSynced(nanos);
+        }
+    }
+
     /// Calls a listener with the reason when the member has stopped by itself.
     public void onFailure(Consumer<String> listener) {
         var unused = failure.thenAcceptAsync(listener, Thread.ofPlatform().daemon()::start);

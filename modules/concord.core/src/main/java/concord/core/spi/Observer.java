@@ -12,6 +12,14 @@ public interface Observer extends AutoCloseable {
     /// call the store.
     void on(Event event);
 
+    /// Signals that this member has written its log and waited for the disk. The rules of [#on]
+    /// apply.
+    ///
+    /// @param nanos the time taken
+    default void logSynced(long nanos) {
+        // most observers do not time the disk
+    }
+
     /// Returns the observer of operations, if any. Called once, before the member opens. Without
     /// any such observer, operations incur no overhead.
     default Optional<OperationObserver> operations() {

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.apache.ratis.metrics.impl.SyncMetrics;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -93,7 +95,9 @@ public final class RaftMember {
     /// Joins a cluster whose files `GroupFiles` has prepared.
     ///
     /// @param members the initial members; empty if this member learns them from the leader
-    public void join(ClusterId cluster, Collection<Peer> members) throws IOException {
+    /// @param onSync gets the nanoseconds of each sync of the log
+    public void join(ClusterId cluster, Collection<Peer> members, LongConsumer onSync)
+            throws IOException {
         RaftGroupId id = groupId(cluster);
         groupId = id;
         boolean known = false;
@@ -108,7 +112,9 @@ public final class RaftMember {
                             GroupManagementRequest.newAdd(
                                     clientId, peerId, callIds.incrementAndGet(), group, false)));
         }
-        division = server.getDivision(id);
+        RaftServer.Division joined = server.getDivision(id);
+        division = joined;
+        SyncMetrics.listen(joined.getRaftLog(), onSync);
     }
 
     private static void check(RaftClientReply reply) throws IOException {

@@ -1,5 +1,6 @@
 package concord.raft.solo;
 
+import concord.core.spi.Observer;
 import concord.core.spi.Proposal;
 import concord.raft.apply.LogClock;
 import concord.raft.apply.LogMachine;
@@ -29,6 +30,7 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
     private final LogMachine machine;
     private final LogClock clock;
     private final int commandFormat;
+    private final Observer observer;
 
     private final ExecutorService thread = singleThread("concord-log");
 
@@ -47,11 +49,13 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
     private final CallerThreads callers = new CallerThreads();
     private volatile boolean closed;
 
-    public SoloWriter(SoloLog log, LogMachine machine, LogClock clock, int commandFormat) {
+    public SoloWriter(
+            SoloLog log, LogMachine machine, LogClock clock, int commandFormat, Observer observer) {
         this.log = log;
         this.machine = machine;
         this.clock = clock;
         this.commandFormat = commandFormat;
+        this.observer = observer;
     }
 
     /// Batches that arrive after closing are dropped: the committer has already failed them.
@@ -132,7 +136,9 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         LogEntry.stamp(data, clock.stamp());
         long start = System.nanoTime();
         LogEntryProto entry = log.append(data);
-        callers.wrote(System.nanoTime() - start);
+        long nanos = System.nanoTime() - start;
+        callers.wrote(nanos);
+        observer.logSynced(nanos);
         return entry;
     }
 

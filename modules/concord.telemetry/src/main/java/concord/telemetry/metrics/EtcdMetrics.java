@@ -1,6 +1,7 @@
 package concord.telemetry.metrics;
 
 import io.prometheus.client.Collector.MetricFamilySamples;
+import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ final class EtcdMetrics {
             concord_store_memory_max_bytes etcd_server_quota_backend_bytes
             concord_store_memory_bytes etcd_mvcc_db_total_size_in_bytes
             concord_store_memory_bytes etcd_mvcc_db_total_size_in_use_in_bytes
+            concord_log_sync_duration_seconds etcd_disk_wal_fsync_duration_seconds
             concord_store_keys etcd_debugging_mvcc_keys_total
             concord_store_revision etcd_debugging_mvcc_current_revision
             concord_watchers etcd_debugging_mvcc_watcher_total
@@ -40,18 +42,21 @@ final class EtcdMetrics {
     static List<MetricFamilySamples> aliases(List<MetricFamilySamples> own) {
         List<MetricFamilySamples> all = new ArrayList<>();
         for (String[] names : ALIASES) {
-            String help = "The same as " + names[0] + ".";
-            Family alias =
-                    names[0].endsWith("_total")
-                            ? Family.counter(names[1], help)
-                            : Family.gauge(names[1], help);
+            // The name of a counter's family lacks the suffix.
             own.stream()
-                    .flatMap(family -> family.samples.stream())
-                    .filter(sample -> sample.name.equals(names[0]))
-                    .forEach(sample -> alias.add(sample.value));
-            all.add(alias.done());
+                    .filter(it -> names[0].equals(it.name) || names[0].equals(it.name + "_total"))
+                    .forEach(it -> all.add(renamed(it, names[0], names[1])));
         }
         return all;
+    }
+
+    private static MetricFamilySamples renamed(MetricFamilySamples family, String from, String to) {
+        List<Sample> samples = new ArrayList<>();
+        for (Sample it : family.samples) {
+            samples.add(
+                    new Sample(it.name.replace(from, to), it.labelNames, it.labelValues, it.value));
+        }
+        return new MetricFamilySamples(to, family.type, "The same as " + from + ".", samples);
     }
 
     static List<MetricFamilySamples> server(boolean hasLeader, long failedWrites) {

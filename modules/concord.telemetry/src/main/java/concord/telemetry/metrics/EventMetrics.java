@@ -31,6 +31,7 @@ final class EventMetrics {
 
     private final InstantSource clock;
     private final Histogram commit = Histogram.ofNanos();
+    private final Histogram sync = Histogram.ofNanos();
     private final Histogram apply = Histogram.ofNanos();
     private final Histogram applied = Histogram.ofCounts();
     private final Map<Consistency, Histogram> barriers = new EnumMap<>(Consistency.class);
@@ -96,6 +97,10 @@ final class EventMetrics {
         }
     }
 
+    void logSynced(long nanos) {
+        sync.record(nanos);
+    }
+
     List<MetricFamilySamples> collect() {
         Family barrier =
                 Family.histogram(
@@ -110,6 +115,11 @@ final class EventMetrics {
                                 "concord_commit_duration_seconds",
                                 "Time to commit and apply a batch of this member's writes.")
                         .add(commit)
+                        .done(),
+                Family.histogram(
+                                "concord_log_sync_duration_seconds",
+                                "Time to write and fsync the log.")
+                        .add(sync)
                         .done(),
                 Family.histogram("concord_apply_duration_seconds", "Time to apply a log entry.")
                         .add(apply)

@@ -89,6 +89,11 @@ final class Metrics implements Observer, OperatorPage {
     }
 
     @Override
+    public void logSynced(long nanos) {
+        events.logSynced(nanos);
+    }
+
+    @Override
     public Optional<OperationObserver> operations() {
         return Optional.of(operations);
     }

@@ -93,6 +93,11 @@ public final class MetricsProvider implements ObserverProvider {
         }
 
         @Override
+        public void logSynced(long nanos) {
+            metrics.logSynced(nanos);
+        }
+
+        @Override
         public Optional<OperationObserver> operations() {
             return metrics.operations();
         }

@@ -238,6 +238,7 @@ class MetricsTest {
         metrics.on(new Event.LeaderChanged("n1", "n2", 3)); // it was only not heard of
         metrics.on(new Event.LeaderChanged("n1", "n1", 4));
         metrics.on(new Event.Committed(3, 2_000_000));
+        metrics.logSynced(500_000_000);
         metrics.on(new Event.Applied(7, 300, 50));
         metrics.on(new Event.BarrierPassed(Consistency.STRONG, 400_000, true));
         metrics.on(new Event.SnapshotWritten(Path.of("s"), 7, 1_234, Duration.ofSeconds(1)));
@@ -246,6 +247,7 @@ class MetricsTest {
         assertEquals(3, value("concord_raft_leader_changes_total"));
         assertEquals(0, value("concord_commit_duration_seconds_bucket{le=\"0.001\",}"));
         assertEquals(1, value("concord_commit_duration_seconds_bucket{le=\"0.0025\",}"));
+        assertEquals(0.5, value("concord_log_sync_duration_seconds_sum"));
         assertEquals(1, value("concord_apply_duration_seconds_count"));
         assertEquals(1, value("concord_apply_duration_seconds_bucket{le=\"1.0E-6\",}"));
         assertEquals(300, value("concord_apply_batch_commands_sum"));

@@ -1,5 +1,6 @@
 package concord.system.server;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,6 +48,9 @@ class EtcdAlertsIT {
             etcdctl.run("put k v");
             cluster.awaitApplied();
             assertFiring(Map.of());
+            for (String id : cluster.ids()) {
+                Await.until("a sync of " + id, () -> syncs(id) > 0);
+            }
 
             assertThrows(
                     AssertionError.class,
@@ -75,6 +79,24 @@ class EtcdAlertsIT {
     }
 
     @Test
+    void aStandaloneMemberTimesEachSync() {
+        var settings =
+                Map.of(
+                        "etcd.port", "0",
+                        "http.enabled", "false",
+                        "metrics.port", "http",
+                        "metrics.etcd-names", "true",
+                        "data.dir", directory.toString());
+        try (Concord member = Concord.open(Settings.parse(settings))) {
+            urls.put("n1", member.serve().getFirst());
+            for (int i = 0; i < 20; i++) {
+                member.store().put("k", i);
+            }
+            assertTrue(syncs("n1") >= 20);
+        }
+    }
+
+    @Test
     void metricsNeedATokenWithAuthEnabled() throws Exception {
         var settings =
                 Map.of(
@@ -94,6 +116,14 @@ class EtcdAlertsIT {
         }
     }
 
+    private double syncs(String id) {
+        String all = "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\",} ";
+        return assertDoesNotThrow(() -> scrape(id)).stream()
+                .filter(line -> line.startsWith(all))
+                .mapToDouble(line -> Double.parseDouble(line.substring(all.length())))
+                .sum();
+    }
+
     /// The lines of a member's page; none if it is down.
     private List<String> scrape(String id) throws Exception {
         return ShellExample.run("curl -f " + urls.get(id) + "/metrics || true", directory)
@@ -109,7 +139,7 @@ class EtcdAlertsIT {
             String form = "{series: '$1{job=\"etcd\",instance=\"" + id + "\"}', values: $2+0x5}";
             Stream.concat(
                             Stream.of(page.isEmpty() ? "up 0" : "up 1"),
-                            page.stream().filter(line -> line.startsWith("etcd_")))
+                            page.stream().filter(line -> line.matches("etcd_\\w+ .*")))
                     .forEach(sample -> series.add(sample.replaceFirst("(.*) (.*)", form)));
         }
         List<String> alerts = new ArrayList<>();
