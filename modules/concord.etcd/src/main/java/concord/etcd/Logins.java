@@ -103,6 +103,9 @@ final class Logins {
                     call.arrival());
         } catch (ConcordException.Unauthorized e) {
             throw (name.isPresent() ? EtcdError.DENIED : EtcdError.USER_EMPTY).exception();
+        } catch (ConcordException.Overloaded e) {
+            // A client that connected before `auth enable` logs in on this error.
+            throw name.isPresent() ? e : EtcdError.USER_EMPTY.exception();
         }
     }
 

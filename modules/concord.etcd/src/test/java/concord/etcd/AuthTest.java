@@ -91,7 +91,10 @@ class AuthTest {
     @Test
     void anonymousClientsAreRefusedOnEveryPort() {
         etcd.token = "";
-        assertEquals("400 etcdserver: user name is empty", etcd.error("kv/range", "{'key':<a>}"));
+        for (int i = 0; i < 30; i++) { // more than the limit of failed logins
+            assertEquals(
+                    "400 etcdserver: user name is empty", etcd.error("kv/range", "{'key':<a>}"));
+        }
         var arrival =
                 Arrival.from(Arrival.Entrance.HTTP, new InetSocketAddress(0), TraceContext.NONE);
         assertThrows(
