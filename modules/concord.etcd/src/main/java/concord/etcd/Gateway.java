@@ -156,9 +156,11 @@ final class Gateway {
                 .put("message", refusal.message());
     }
 
+    /// Has the fields of both versions of grpc-gateway that etcd is built with.
     private static ObjectNode streamError(Refusal refusal) {
         ObjectNode body = MessageJson.object();
         body.putObject("error")
+                .put("code", refusal.status().value())
                 .put("grpc_code", refusal.status().value())
                 .put("http_code", status(refusal))
                 .put("message", refusal.message())

@@ -1,9 +1,9 @@
 package concord.etcd;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,6 +15,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import concord.core.ConcordException;
+import concord.core.spi.BrokenJson;
 import concord.core.spi.RequestParts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -107,8 +108,8 @@ final class MessageJson {
         } catch (IOException | IllegalArgumentException e) {
             throw new ConcordException.InvalidRequest(
                     "invalid JSON: "
-                            + (e instanceof JacksonException it
-                                    ? it.getOriginalMessage()
+                            + (e instanceof JsonProcessingException it
+                                    ? BrokenJson.why(it)
                                     : e.getMessage()));
         }
         return messages.isEmpty() ? List.of(new byte[0]) : messages;

@@ -2,6 +2,7 @@ package concord.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.etcd.pb.TxnRequest;
@@ -9,6 +10,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MessageJsonTest {
+
+    @Test
+    void aCutBodyIsRefusedWithoutTheParsersInternals() {
+        var refusal =
+                assertThrows(
+                        ConcordException.InvalidRequest.class,
+                        () ->
+                                MessageJson.read(
+                                        "{".getBytes(UTF_8), TxnRequest.getDefaultInstance()));
+        assertTrue(refusal.toString().endsWith("at line: 1, column: 1)"), refusal::toString);
+    }
 
     @Test
     void aBodyOfTooManyItemsOrMessagesIsRefused() {

@@ -139,9 +139,12 @@ final class Served implements AutoCloseable {
     /// The HTTP status and the message of a call that fails.
     String error(String path, String body) {
         HttpResponse<String> response = post(path, body, BodyHandlers.ofString());
-        return response.statusCode()
-                + " "
-                + Value.json(response.body()).json().findPath("message").asText();
+        JsonNode error = Value.json(response.body()).json();
+        assertEquals(
+                response.statusCode() != 200,
+                error.findPath("code").isValueNode(),
+                response.body());
+        return response.statusCode() + " " + error.findPath("message").asText();
     }
 
     Iterator<JsonNode> stream(String path, String body) {
