@@ -37,7 +37,7 @@ public final class BrokenJson {
         }
         var end = END.matcher(message);
         if (end.matches()) {
-            return "there is a trailing comma before '" + end.group(1) + "'";
+            return "there is a trailing comma or a missing value before '" + end.group(1) + "'";
         }
         var number = NO_NUMBER.matcher(message);
         return number.matches()

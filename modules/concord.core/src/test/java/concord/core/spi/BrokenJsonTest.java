@@ -15,8 +15,9 @@ class BrokenJsonTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"a\":1,}|there is a trailing comma before '}'",
-                "[1,]|there is a trailing comma before ']'",
+                "{\"a\":1,}|there is a trailing comma or a missing value before '}'",
+                "{\"a\":]|there is a trailing comma or a missing value before ']'",
+                "[1,]|there is a trailing comma or a missing value before ']'",
                 "```json|a Markdown code fence is not JSON",
                 "// a|JSON has no comments",
                 "{\"a\":NaN}|JSON has no NaN; use a string or null instead",
