@@ -15,6 +15,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Written;
 import concord.core.spi.Event;
+import concord.core.spi.Observer;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.io.IOException;
@@ -68,6 +69,24 @@ class SoloModeTest {
     private void put(Store store) {
         String key = "key" + keys.incrementAndGet();
         acknowledged.put(key, store.put(key, ONE).revision());
+    }
+
+    @Test
+    void anObserverThatFailsOnASyncStopsNothing() {
+        Observer failing =
+                new Observer() {
+                    @Override
+                    public void on(Event event) {}
+
+                    @Override
+                    public void logSynced(long nanos) {
+                        throw new IllegalStateException("planted");
+                    }
+                };
+        Settings settings = Settings.builder().set(Settings.DATA_DIR, directory).build();
+        try (Concord member = Concord.open(settings, List.of(failing))) {
+            assertEquals(1, member.store().put("a", ONE).revision());
+        }
     }
 
     /// Starts writers that end when the member closes, and waits for some of their writes.

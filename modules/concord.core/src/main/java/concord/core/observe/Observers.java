@@ -96,7 +96,11 @@ public final class Observers implements Observer {
     @Override
     public void logSynced(long nanos) {
         for (Observer observer : all) {
-            observer.logSynced(nanos);
+            try {
+                observer.logSynced(nanos);
+            } catch (RuntimeException e) { // the log would take it for a failed disk
+                System.getLogger("concord").log(Level.WARNING, "An observer has failed.", e);
+            }
         }
     }
 

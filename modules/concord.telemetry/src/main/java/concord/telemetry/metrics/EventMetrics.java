@@ -118,7 +118,7 @@ final class EventMetrics {
                         .done(),
                 Family.histogram(
                                 "concord_log_sync_duration_seconds",
-                                "Time to write and fsync the log.")
+                                "Time to flush log entries to disk.")
                         .add(sync)
                         .done(),
                 Family.histogram("concord_apply_duration_seconds", "Time to apply a log entry.")
