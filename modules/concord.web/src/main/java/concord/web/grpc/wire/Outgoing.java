@@ -32,6 +32,10 @@ final class Outgoing {
     private static final int OVERHEAD_BYTES = 192;
     private static final int PREFIX_BYTES = 5;
 
+    /// Protobuf flushes before a field if less than 20 bytes are free. Without this room, every
+    /// small message would take two frames, and often two packets.
+    private static final int SPARE_BYTES = PREFIX_BYTES + 20;
+
     /// A larger message is encoded while it is sent, in pieces of this size.
     private static final int PIECE_BYTES = 64 << 10;
 
@@ -76,7 +80,8 @@ final class Outgoing {
                             send(bytes, offset, offset + length, call, patience);
                         }
                     };
-            int size = Math.min(PIECE_BYTES, PREFIX_BYTES + message.getSerializedSize());
+            int size =
+                    Math.min(PIECE_BYTES - SPARE_BYTES, message.getSerializedSize()) + SPARE_BYTES;
             encode(message, CodedOutputStream.newInstance(out, size));
             withinMessage = false;
         }
