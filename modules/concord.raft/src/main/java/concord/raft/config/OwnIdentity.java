@@ -1,20 +1,18 @@
 package concord.raft.config;
 
 import concord.core.ClusterSettings;
-import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.raft.discovery.DnsDiscovery;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
-import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
-import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Chooses the name and address of a member with `cluster.autopilot`, so that all instances can
 /// have the same settings.
@@ -22,6 +20,8 @@ import java.util.Optional;
 /// The name ends in a random id, which the data directory keeps. An empty directory is therefore a
 /// new member whatever its host is called, and no member votes again after it has lost its disk.
 public final class OwnIdentity {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
 
     /// Leaves room for the id in a `node.id`.
     private static final int NAME_MAX_LENGTH = 54;
@@ -43,17 +43,59 @@ public final class OwnIdentity {
         Settings.Builder settings = given.toBuilder().set(Settings.NODE_ID, id);
 
         Optional<MemberList> seeds = NetworkSettings.members(given);
-        if (!given.isSet(ClusterSettings.HOST) && seeds.filter(OwnIdentity::isLocal).isEmpty()) {
-            settings.set(ClusterSettings.HOST, ownAddress(given).host());
-        }
-        if (given.get(ClusterSettings.ADVERTISE).isEmpty()) {
-            boolean isWildcard = new Endpoint(given.get(ClusterSettings.HOST), 1).isWildcard();
-            seeds.flatMap(it -> it.find(name))
-                    .map(Peer::address)
-                    .or(() -> isWildcard ? Optional.of(ownAddress(given)) : Optional.empty())
-                    .ifPresent(it -> settings.set(ClusterSettings.ADVERTISE, it.toString()));
+        String advertise = given.get(ClusterSettings.ADVERTISE);
+        Optional<Endpoint> stated =
+                advertise.isEmpty()
+                        ? seeds.flatMap(it -> it.find(name)).map(Peer::address)
+                        : Optional.of(Endpoint.parse(ClusterSettings.ADVERTISE.name(), advertise));
+        stated.ifPresent(it -> settings.set(ClusterSettings.ADVERTISE, it.toString()));
+        if (given.isSet(ClusterSettings.HOST)
+                ? stated.isEmpty() && new Endpoint(given.get(ClusterSettings.HOST), 1).isWildcard()
+                : seeds.filter(OwnIdentity::isLocal).isEmpty()) {
+            chooseAddress(given, stated, settings);
         }
         return settings.build();
+    }
+
+    /// @param stated the address that the settings give this member
+    private static void chooseAddress(
+            Settings given, Optional<Endpoint> stated, Settings.Builder settings) {
+        int port = given.get(ClusterSettings.PORT);
+        String dnsName = given.get(ClusterSettings.DNS_NAME);
+        boolean usesDns =
+                given.get(ClusterSettings.DISCOVERY) == ClusterSettings.Discovery.DNS
+                        && !dnsName.isEmpty();
+        Stream<Endpoint> members =
+                usesDns
+                        ? DnsDiscovery.of(dnsName, port).endpoints().stream()
+                        : NetworkSettings.members(given).stream()
+                                .flatMap(it -> it.peers().stream().map(Peer::address));
+        List<InetAddress> listed =
+                Stream.concat(stated.stream(), members).flatMap(OwnIdentity::resolve).toList();
+        List<InetAddress> sought = OwnAddresses.find(named()).sought(listed);
+        Endpoint best = Endpoint.of(sought.getFirst(), port);
+        // The other kinds of discovery list only the address that a member advertises.
+        boolean isListedByOthers = usesDns || NetworkSettings.members(given).isPresent();
+        String host =
+                given.isSet(ClusterSettings.HOST)
+                        ? given.get(ClusterSettings.HOST)
+                        : isListedByOthers && sought.size() > 1 ? "0.0.0.0" : best.host();
+        String advertised = stated.orElse(best).toString();
+        settings.set(ClusterSettings.HOST, host).set(ClusterSettings.ADVERTISE, advertised);
+        LOG.log(
+                System.Logger.Level.INFO,
+                "This member listens on {0} and advertises {1}. To choose other addresses, set"
+                        + " raft.host and raft.advertise.",
+                host,
+                advertised);
+    }
+
+    private static Stream<InetAddress> resolve(Endpoint endpoint) {
+        try {
+            return Stream.of(InetAddress.getAllByName(endpoint.host()));
+        } catch (UnknownHostException e) {
+            return Stream.empty();
+        }
     }
 
     /// Makes a valid `node.id` of a host's name.
@@ -71,40 +113,11 @@ public final class OwnIdentity {
         return seeds.peers().stream().allMatch(it -> it.address().isLoopback());
     }
 
-    /// The address of the host's name, which containers set, or else that of a network interface.
-    private static Endpoint ownAddress(Settings given) {
-        InetAddress own =
-                named().filter(OwnIdentity::isReachable)
-                        .or(OwnIdentity::ofInterfaces)
-                        .orElseThrow(() ->
-                                new ConcordException.OpenFailed(
-                                        "this machine has no address at which other members could"
-                                                + " reach it; set raft.host, to 127.0.0.1 if all of"
-                                                + " them run here"));
-        return Endpoint.of(own, given.get(ClusterSettings.PORT));
-    }
-
     private static Optional<InetAddress> named() {
         try {
             return Optional.of(InetAddress.getLocalHost());
         } catch (UnknownHostException e) {
             return Optional.empty();
         }
-    }
-
-    private static Optional<InetAddress> ofInterfaces() {
-        try {
-            return NetworkInterface.networkInterfaces()
-                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(OwnIdentity::isReachable)
-                    .min(Comparator.comparing(it -> !(it instanceof Inet4Address)));
-        } catch (SocketException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static boolean isReachable(InetAddress address) {
-        return !address.isLoopbackAddress() && !address.isLinkLocalAddress();
     }
 }

@@ -1,5 +1,6 @@
 package concord.raft.discovery;
 
+import concord.core.ConcordException;
 import concord.raft.peer.Endpoint;
 import java.lang.System.Logger.Level;
 import java.net.Inet6Address;
@@ -7,9 +8,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +24,10 @@ import java.util.stream.Stream;
 public final class DnsDiscovery implements Discovery {
 
     private static final String SETTING = "cluster.dns-name";
+
+    /// Wider than the host of an [Endpoint], since this name is only looked up.
+    private static final Pattern NAME =
+            Pattern.compile("(?=.*[A-Za-z])(?!.*\\.\\.)(\\w[\\w.-]{0,252})(?::([0-9]{1,5}))?");
 
     /// Resolves host names.
     @FunctionalInterface
@@ -34,10 +42,21 @@ public final class DnsDiscovery implements Discovery {
     private final AtomicBoolean failing = new AtomicBoolean();
 
     DnsDiscovery(String name, int defaultPort, Resolver resolver, System.Logger log) {
-        Endpoint endpoint =
-                Endpoint.parse(SETTING, name.contains(":") ? name : name + ":" + defaultPort);
-        this.host = endpoint.host();
-        this.port = endpoint.port();
+        Matcher plain = NAME.matcher(name.strip());
+        if (plain.matches()) {
+            String given = plain.group(2);
+            this.host = plain.group(1).toLowerCase(Locale.ROOT);
+            this.port = given == null ? defaultPort : Integer.parseInt(given);
+            if (port < 1 || port > 65_535) {
+                throw new ConcordException.InvalidRequest(
+                        SETTING + " has port " + port + ", which is not between 1 and 65535");
+            }
+        } else {
+            Endpoint endpoint =
+                    Endpoint.parse(SETTING, name.contains(":") ? name : name + ":" + defaultPort);
+            this.host = endpoint.host();
+            this.port = endpoint.port();
+        }
         this.resolver = resolver;
         this.log = log;
     }
@@ -46,7 +65,7 @@ public final class DnsDiscovery implements Discovery {
     ///
     /// @param name `cluster.dns-name`: a name, with or without a port
     /// @param defaultPort the port if the name has none
-    /// @throws concord.core.ConcordException.InvalidRequest if the name is invalid
+    /// @throws ConcordException.InvalidRequest if the name is invalid
     public static DnsDiscovery of(String name, int defaultPort) {
         return new DnsDiscovery(
                 name, defaultPort, InetAddress::getAllByName, System.getLogger("concord.raft"));

@@ -264,10 +264,12 @@ public final class Formation {
                 .forEach((endpoint, other) -> {
                     if (other.name().equals(name)) {
                         fresh.put(other.node(), other.self(endpoint));
-                    } else {
-                        foreign(endpoint, other);
                     }
                 });
+        others.answers().entrySet().stream()
+                .filter(it -> !it.getValue().name().equals(name))
+                .findFirst() // a large cluster would crowd out the reason for waiting
+                .ifPresent(it -> foreign(it.getKey(), it.getValue()));
         Optional<Introduction> member =
                 others.answers().values().stream()
                         .filter(this::isOfAnother)

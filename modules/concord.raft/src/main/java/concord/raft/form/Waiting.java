@@ -2,6 +2,8 @@ package concord.raft.form;
 
 import concord.core.ConcordException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// Tells what a starting member waits for, and ends the wait at `cluster.open-timeout`.
@@ -9,26 +11,32 @@ import java.util.concurrent.TimeUnit;
 /// Used by the thread that opens the member.
 public final class Waiting {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long SAY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int RECENT_MAX = 10;
 
     private final Duration limit;
+    private final System.Logger log;
     private final long begunNanos = System.nanoTime();
+    private final Map<String, Long> recentNanos = new HashMap<>();
     private String said = "";
-    private long saidNanos;
 
     /// @param limit zero for none
     public Waiting(Duration limit) {
-        this.limit = limit;
+        this(limit, System.getLogger("concord.raft"));
     }
 
-    /// Logs a sentence when it changes, and every ten seconds.
+    Waiting(Duration limit, System.Logger log) {
+        this.limit = limit;
+        this.log = log;
+    }
+
+    /// Logs a sentence once in ten seconds, and at most ten different ones in that time.
     public void say(String what) {
         long now = System.nanoTime();
-        if (!what.equals(said) || now - saidNanos > SAY_AGAIN_NANOS) {
-            said = what;
-            saidNanos = now;
-            LOG.log(System.Logger.Level.INFO, what);
+        said = what;
+        recentNanos.values().removeIf(then -> now - then > SAY_AGAIN_NANOS);
+        if (recentNanos.size() < RECENT_MAX && recentNanos.putIfAbsent(what, now) == null) {
+            log.log(System.Logger.Level.INFO, what);
         }
     }
 

@@ -1,5 +1,6 @@
 package concord.raft.peer;
 
+import java.net.SocketException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
@@ -137,8 +138,12 @@ public final class Connection {
     public RuntimeException failure(Status status) {
         String said = status.isOk() ? "the call ended early" : status.getDescription();
         String why = said == null ? status.getCode().toString() : said;
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            why = "no answer before the deadline"; // gRPC's text differs each time
+        }
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException) { // gRPC says only "io exception"
+            // gRPC says only "io exception"
+            if (cause instanceof CertificateException || cause instanceof SocketException) {
                 why = cause.getMessage();
             }
         }

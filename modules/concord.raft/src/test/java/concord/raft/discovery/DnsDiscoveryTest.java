@@ -62,6 +62,17 @@ class DnsDiscoveryTest {
     }
 
     @Test
+    void aNameNeedNotBeValidInAUri() throws UnknownHostException {
+        InetAddress[] one = InetAddress.getAllByName("10.0.0.1");
+        for (String name : List.of("tasks.shop_store", "_raft.shop.", "tasks.3d", "shop-")) {
+            DnsDiscovery.Resolver resolver = host -> host.equals(name) ? one : new InetAddress[0];
+            try (var discovery = new DnsDiscovery(name + ":7001", 7000, resolver, log)) {
+                assertEquals(Set.of(new Endpoint("10.0.0.1", 7001)), discovery.endpoints());
+            }
+        }
+    }
+
+    @Test
     void anInvalidNameIsRefused() {
         String message =
                 String.valueOf(
