@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RestoreIfEmptyTest {
 
-    private static final long NEW_HISTORY = 1L << 50;
+    private static final long NEW_HISTORY = 1L << 40;
 
     private final FaultyNetwork network = new FaultyNetwork();
     private final AtomicInteger restores = new AtomicInteger();

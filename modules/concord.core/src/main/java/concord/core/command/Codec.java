@@ -22,13 +22,14 @@ import java.util.function.Function;
 /// | 4 | the restore of a backup |
 /// | 5 | range deletes and compares, nested transactions, amends, chosen lease ids, attributes |
 /// | 6 | permits, new histories, bounds on work, predicates and indexes that include raw values |
+/// | 7 | no command; a new history starts below 10^14 |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
 public final class Codec {
 
     /// The newest format that is read, and written where all members read it.
-    public static final int FORMAT = 6;
+    public static final int FORMAT = 7;
 
     /// The first format with permits, new histories and bounds on the work of a command.
     public static final int BOUNDED_FORMAT = 6;

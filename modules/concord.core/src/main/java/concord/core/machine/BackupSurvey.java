@@ -1,7 +1,6 @@
 package concord.core.machine;
 
 import concord.core.ConcordException;
-import concord.core.command.Codec;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.value.StoredKey;
@@ -37,7 +36,7 @@ public final class BackupSurvey implements SnapshotSection {
         List<SnapshotSection> parts = new ArrayList<>(state.parts());
         parts.replaceAll(part -> part instanceof Content ? this : part);
         try (InputStream in = file.open()) {
-            BackupFormat.read(in, image -> SnapshotFormat.read(image, parts, Codec.FORMAT));
+            BackupFormat.read(in, image -> SnapshotFormat.read(image, parts));
         }
     }
 

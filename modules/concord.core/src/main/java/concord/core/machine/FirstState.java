@@ -31,8 +31,7 @@ public final class FirstState {
     public BackupFormat.Whole load(BackupSurvey.File file) throws IOException {
         requireRoom(BackupSurvey.heldBytes(file, maxBytes));
         try (InputStream in = file.open()) {
-            return BackupFormat.read(
-                    in, image -> SnapshotFormat.read(image, state.parts(), Codec.FORMAT));
+            return BackupFormat.read(in, image -> SnapshotFormat.read(image, state.parts()));
         }
     }
 

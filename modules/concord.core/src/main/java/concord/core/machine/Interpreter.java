@@ -110,7 +110,8 @@ final class Interpreter {
                                     "the caller's permissions have changed; nothing was written");
             case Command.ContinueAbove(long revision) -> {
                 if (state.history.floor() < revision + NewHistory.MARGIN) {
-                    state.beginHistory(revision, state.progress.time());
+                    long now = state.progress.time();
+                    state.beginHistory(NewHistory.firstRevision(state.format, revision, now, now));
                 }
                 yield new Reply.Done(state.progress.revision());
             }

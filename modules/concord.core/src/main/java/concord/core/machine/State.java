@@ -55,7 +55,8 @@ final class State {
         progress.enter(at);
         if (completesRestore) {
             prolong(progress.time() - before);
-            beginHistory(progress.revision(), progress.time());
+            beginHistory(
+                    NewHistory.firstRevision(format, progress.revision(), before, progress.time()));
         }
     }
 
@@ -120,7 +121,8 @@ final class State {
         long first =
                 format < Codec.BOUNDED_FORMAT
                         ? known + 1
-                        : NewHistory.firstRevision(known, progress.time());
+                        : NewHistory.firstRevision(
+                                format, known, fresh.progress.time(), progress.time());
         long revision = Math.max(progress.revision() + 1, first);
         fresh.progress.goOn(progress.position(), revision);
         fresh.history.start(revision, progress.time());
@@ -131,11 +133,8 @@ final class State {
     }
 
     /// Continues in a [NewHistory] with the same content.
-    ///
-    /// @param known the last known revision of the lost history
-    void beginHistory(long known, long timeMillis) {
-        long revision =
-                Math.max(progress.revision() + 1, NewHistory.firstRevision(known, timeMillis));
+    void beginHistory(long firstRevision) {
+        long revision = Math.max(progress.revision() + 1, firstRevision);
         progress.goOn(progress.position(), revision);
         history.skipTo(revision, progress.time());
     }

@@ -409,7 +409,7 @@ public final class StoreMachine implements Machine {
     @Override
     public Position restore(InputStream image) throws IOException {
         State fresh = new State();
-        fresh.format = SnapshotFormat.read(image, fresh.parts(), Codec.FORMAT);
+        fresh.format = SnapshotFormat.read(image, fresh.parts());
         try {
             fresh.derive();
         } catch (UncheckedIOException e) {
@@ -422,8 +422,14 @@ public final class StoreMachine implements Machine {
     @Override
     public void beginHistory(long wallClockMillis) {
         State state = published.state;
+        long then = state.progress.time();
+        // No other member repeats this step, so the newest rule applies.
         state.beginHistory(
-                state.progress.revision(), Math.max(wallClockMillis, state.progress.time()));
+                NewHistory.firstRevision(
+                        Codec.FORMAT,
+                        state.progress.revision(),
+                        then,
+                        Math.max(wallClockMillis, then)));
         advance(state);
     }
 

@@ -27,6 +27,7 @@ import java.util.List;
 /// | 5 | 0.1.0 | a restore in progress |
 /// | 6 | 0.1.0 | attributes, negative lease ids |
 /// | 7 | 0.2.0 | indexes that include raw values |
+/// | 8 | after 0.2.0 | none; it pairs with command format 7 |
 ///
 /// Sections that an older format lacks are read as empty.
 ///
@@ -35,14 +36,14 @@ import java.util.List;
 /// encoding changes.
 public final class SnapshotFormat {
 
-    public static final int VERSION = 7;
+    public static final int VERSION = 8;
 
     private static final int OLDEST_VERSION = 2;
 
     private static final int AHEAD_OF_COMMANDS = 1;
 
     /// The number of sections in each format, oldest first.
-    private static final int[] PARTS = {5, 6, 7, 8, 9, 9};
+    private static final int[] PARTS = {5, 6, 7, 8, 9, 9, 9};
 
     private static final byte[] MAGIC = "CONCORD\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -70,6 +71,11 @@ public final class SnapshotFormat {
             piece.saved().writeTo(out);
         }
         frames.finish();
+    }
+
+    /// Loads empty sections from a snapshot of any supported format.
+    public static int read(InputStream source, List<SnapshotSection> parts) throws IOException {
+        return read(source, parts, VERSION - AHEAD_OF_COMMANDS);
     }
 
     /// Loads empty sections, which must be discarded if this throws.

@@ -65,7 +65,7 @@ class FirstRestoreTest {
         backUp("other", 3);
         try (Concord concord = Concord.inMemory(settings().build())) {
             assertEquals(Value.of(2), concord.store().get("key").orElseThrow().value());
-            assertTrue(concord.status().revision() > 1L << 50);
+            assertTrue(concord.status().revision() > 1L << 40);
         }
     }
 
@@ -73,7 +73,7 @@ class FirstRestoreTest {
     void withoutABackupTheStoreStartsEmptyInANewHistory() {
         try (Concord concord = Concord.inMemory(settings().build())) {
             assertEquals(0, concord.status().keys());
-            assertTrue(concord.status().revision() > 1L << 50);
+            assertTrue(concord.status().revision() > 1L << 40);
         }
     }
 

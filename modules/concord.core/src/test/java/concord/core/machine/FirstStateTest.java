@@ -49,7 +49,7 @@ class FirstStateTest {
 
         machine.apply(new Position(2, 3, START), List.of());
         machine.apply(new Position(2, 4, START + 4_999), List.of());
-        assertEquals(START * 1_000, machine.counts().revision());
+        assertEquals(118_337_760_000_000L, machine.counts().revision());
         assertEquals(1, machine.counts().keys());
 
         machine.apply(new Position(2, 5, START + 5_000), List.of());

@@ -61,6 +61,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Pins the bytes of logs and snapshots: every later version must read them.
 ///
@@ -207,7 +209,7 @@ class GoldenBytesTest {
         Command command = new Command.ContinueAbove(302);
         assertGolden("command-format-6-history.txt", Map.of("continue-above", command), Map.of());
         assertEquals(6, command.format());
-        assertEquals(6, Codec.FORMAT, "the newest format has no golden file");
+        assertEquals(7, Codec.FORMAT, "the newest format has no golden file");
     }
 
     @Test
@@ -296,17 +298,18 @@ class GoldenBytesTest {
         assertEquals(List.of(Key.of("a")), restored.machine.keysOf(-7));
     }
 
-    @Test
-    void snapshotsOfFormat7() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {7, 8})
+    void snapshotsOfLaterFormats(int version) throws IOException {
         Driver driver = everythingAndWhoMayDoIt();
-        driver.format = 6;
+        driver.format = version - 1;
         driver.ride(List.copyOf(commandsOfFormat5().values()));
         Map<String, String> image = Map.of("snapshot", hex(ByteBuffer.wrap(driver.image())));
-        Map<String, String> golden = golden("snapshot-format-7.txt", image);
+        Map<String, String> golden = golden("snapshot-format-" + version + ".txt", image);
         assertEquals(golden, image, changed("snapshots", "SnapshotFormat.VERSION"));
 
         assertArrayEquals(driver.image(), assertHolds(driver, golden).image());
-        assertEquals(7, SnapshotFormat.VERSION, "the newest format has no golden file");
+        assertEquals(8, SnapshotFormat.VERSION, "the newest format has no golden file");
     }
 
     private static Driver everything() {

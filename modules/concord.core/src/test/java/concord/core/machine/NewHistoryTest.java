@@ -17,6 +17,7 @@ import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.command.Command;
 import concord.core.spi.Image;
+import concord.core.spi.Position;
 import concord.core.spi.Surroundings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,12 +29,17 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A history that replaces a lost one repeats none of its revisions or lease ids.
 class NewHistoryTest {
 
     private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
+
+    /// Lua's JSON writes the numbers below this exactly.
+    private static final long FOURTEEN_DIGITS = 100_000_000_000_000L;
 
     @TempDir Path directory;
 
@@ -71,7 +77,8 @@ class NewHistoryTest {
             try (Concord member = emptyStoreAt(NOON.plusSeconds(second))) {
                 Store store = member.store();
                 long revision = member.backups().restore(second == 5 ? first : newest).revision();
-                assertTrue(revision > lost && revision < 1L << 53, revision + " after " + lost);
+                assertTrue(
+                        revision > lost && revision < FOURTEEN_DIGITS, revision + " after " + lost);
                 newest = second == 2 ? member.backups().create().name() : newest;
 
                 long old = lost;
@@ -82,6 +89,45 @@ class NewHistoryTest {
                         () -> store.watch(Watch.all().from(old + 1)));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10_000_000_000_000L, 1_700_000_000_000_000L, 1L << 52})
+    void restoresOfOneBackupRiseForDecadesAndGainNoFifteenthDigit(long start) {
+        String backup;
+        long lost;
+        try (Concord member = emptyStoreAt(NOON)) {
+            member.backups().continueAbove(start);
+            backup = member.backups().create().name();
+            lost = live(member.store());
+        }
+        for (long hours : new long[] {1, 2, 24 * 365 * 5, 24 * 365 * 40}) {
+            try (Concord member = emptyStoreAt(NOON.plus(HOUR.multipliedBy(hours)))) {
+                long revision = member.backups().restore(backup).revision();
+                assertTrue(revision > lost && revision < 1L << 53, revision + " after " + lost);
+                assertEquals(start < FOURTEEN_DIGITS, revision < FOURTEEN_DIGITS, "" + revision);
+                lost = live(member.store());
+            }
+        }
+    }
+
+    @Test
+    void entriesOfFormat6StartAHistoryAtTheMicrosecondsSince1970() {
+        StoreMachine machine = new StoreMachine();
+        long millis = NOON.toEpochMilli();
+        machine.apply(
+                new Position(1, 1, millis),
+                6,
+                Driver.encoded(List.of(new Command.ContinueAbove(0))));
+        assertEquals(millis * 1_000, machine.counts().revision());
+    }
+
+    @Test
+    void aRecoveryOfAStateOfFormat6HasFourteenDigitsAtMost() {
+        StoreMachine machine = new StoreMachine();
+        machine.apply(new Position(1, 1, NOON.toEpochMilli()), 6, Driver.encoded(List.of(put(1))));
+        machine.beginHistory(NOON.toEpochMilli());
+        assertEquals(2_231_280_000_000L, machine.counts().revision());
     }
 
     @Test
@@ -106,7 +152,7 @@ class NewHistoryTest {
             try (Watcher open = store.watch(Watch.prefix("other"))) {
                 long revision = member.backups().continueAbove(302);
 
-                assertEquals(NOON.toEpochMilli() * 1_000, revision);
+                assertEquals(2_231_280_000_000L, revision);
                 assertThrows(ConcordException.Compacted.class, () -> open.poll(HOUR));
                 assertEquals(Value.of(99), store.get("key").orElseThrow().value());
                 assertEquals(lease, store.leases().keepAlive(lease).id());

@@ -109,8 +109,10 @@ class BackupsTest {
         assertEquals(made, backups.verify(made.name()));
         concord.store().put("a", Value.of(3));
         concord.store().put("c", Value.of(4));
-        long micros = made.logTime().toEpochMilli() * 1_000;
-        assertEquals(new Restored(micros, 2, made), backups.restore(made.name()));
+        long first =
+                Duration.between(Instant.parse("2025-01-01T00:00:00Z"), made.logTime()).toMillis()
+                        * 50;
+        assertEquals(new Restored(first, 2, made), backups.restore(made.name()));
         assertEquals(Value.of(1), concord.store().get("a").orElseThrow().value());
         assertEquals(Optional.empty(), concord.store().get("c"));
         assertEquals(made.stateHash(), backups.create().stateHash());

@@ -115,7 +115,7 @@ class CommandsIT {
                 "token list|ID .*",
                 "backup create|concord_backup_.*Z.backup: revision .*",
                 "backup list|NAME .*",
-                "backup continue-above 0|revision \\d{16}",
+                "backup continue-above 0|revision \\d{13,14}",
                 "backup cleanup|no backups to delete",
                 "delete a|deleted, revision \\d+",
                 "version|Concord .*",
