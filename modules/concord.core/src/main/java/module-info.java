@@ -41,7 +41,11 @@ module concord.core {
             concord.telemetry;
     exports concord.core.spi;
     exports concord.core.value to
-            concord.etcd;
+            concord.audit,
+            concord.cli,
+            concord.client,
+            concord.etcd,
+            concord.raft;
 
     // An application's Jackson 2 or 3 serializes keys and values.
     opens concord.core.value to

@@ -1,5 +1,6 @@
 package concord.core.backup;
 
+import concord.core.value.DiskReserve;
 import concord.core.Backup;
 import concord.core.ConcordException;
 import concord.core.file.OwnerOnly;
@@ -39,7 +40,8 @@ import java.util.regex.Pattern;
 /// because a backup exposes every key.
 ///
 /// @param path the directory, created on the first write
-public record BackupDirectory(Path path) {
+/// @param reserve the space that a member's files leave free
+public record BackupDirectory(Path path, DiskReserve reserve) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -52,6 +54,11 @@ public record BackupDirectory(Path path) {
 
     private static final Duration TEMPORARY_AGE = Duration.ofDays(1);
     private static final int BUFFER = 1 << 16;
+
+    /// A directory that a caller has chosen, whose files may take any free space.
+    public BackupDirectory(Path path) {
+        this(path, new DiskReserve(path, 0));
+    }
 
     /// Writes a backup and returns its metadata.
     @FunctionalInterface
@@ -160,7 +167,7 @@ public record BackupDirectory(Path path) {
 
     private Backup move(Path temporary, String name, Source source) throws IOException {
         try {
-            BackupFormat.Whole whole = write(temporary, source);
+            BackupFormat.Whole whole = write(temporary, source, true);
             Files.move(temporary, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             forceDirectory();
             return whole.about().named(name, whole.bytes(), whole.stateHash());
@@ -170,13 +177,18 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    private static BackupFormat.Whole write(Path file, Source source) throws IOException {
+    private BackupFormat.Whole write(Path file, Source source, boolean isKept) throws IOException {
         BackupFormat.Whole whole;
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
+        try (OutputStream plain = Files.newOutputStream(file);
+                OutputStream out = guarded(plain, isKept)) {
             whole = source.writeTo(out);
         }
         Sync.force(file);
         return whole;
+    }
+
+    private OutputStream guarded(OutputStream file, boolean isKept) throws IOException {
+        return new BufferedOutputStream(new ReserveGuard(file, path, reserve, isKept), BUFFER);
     }
 
     private void forceDirectory() {
@@ -192,7 +204,7 @@ public record BackupDirectory(Path path) {
         try {
             Path temporary = temporary();
             try {
-                BackupFormat.Whole whole = write(temporary, source);
+                BackupFormat.Whole whole = write(temporary, source, false);
                 return new Written(whole, temporary, Files.newInputStream(temporary));
             } catch (IOException | RuntimeException | Error e) {
                 Files.deleteIfExists(temporary);
@@ -226,7 +238,8 @@ public record BackupDirectory(Path path) {
     public <T> T borrow(InputStream source, Use<T> use) {
         try {
             return temporarily(temporary -> {
-                try (OutputStream out = Files.newOutputStream(temporary)) {
+                try (OutputStream plain = Files.newOutputStream(temporary);
+                        OutputStream out = guarded(plain, false)) {
                     source.transferTo(out);
                 }
                 return use.of(temporary, check(temporary));
@@ -401,6 +414,18 @@ public record BackupDirectory(Path path) {
         }
         deleteTemporary(now.minus(TEMPORARY_AGE));
         return old;
+    }
+
+    /// Whether the directory is in `data.dir`, so that no other member uses it.
+    boolean isPrivate() {
+        return path.toAbsolutePath()
+                .normalize()
+                .startsWith(reserve.data().toAbsolutePath().normalize());
+    }
+
+    /// Deletes the files of killed writers. The member holds `data.dir`, and has begun no backup.
+    void deleteLeftovers(Instant now) {
+        deleteTemporary(isPrivate() ? Instant.MAX : now.minus(TEMPORARY_AGE));
     }
 
     private void deleteTemporary(Instant before) {

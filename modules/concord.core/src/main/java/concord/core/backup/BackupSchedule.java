@@ -1,5 +1,10 @@
 package concord.core.backup;
 
+import concord.core.store.Calls;
+import concord.core.ClusterSettings;
+import concord.core.ConcordException;
+import java.lang.System.Logger.Level;
+import concord.core.machine.StoreMachine;
 import concord.core.Backup;
 import concord.core.Role;
 import concord.core.Settings;
@@ -15,17 +20,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs scheduled backups on the leader: creates one when the newest is older than the interval,
-/// then applies retention. A new leader without a backup creates one immediately.
+/// Runs scheduled backups on the leader: creates one when the newest is older than the interval. A
+/// new leader without a backup creates one immediately. Retention runs before a backup, which may
+/// need the room, and after it. A store that is unwritten or has [lost data][LostData] gets
+/// neither.
 public final class BackupSchedule implements AutoCloseable {
 
     /// Bounds each sleep, because clocks jump and leaders change.
     private static final long LONGEST_SLEEP_MILLIS = 1_000;
 
     /// The delay after a failed backup.
-    private static final long PAUSE_MILLIS = 30_000;
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final LocalBackups backups;
+    private final LostData lost;
     private final Engine engine;
     private final Settings settings;
     private final Consumer<Event> events;
@@ -36,16 +44,21 @@ public final class BackupSchedule implements AutoCloseable {
     /// Starts the schedule if an interval is configured.
     public BackupSchedule(
             LocalBackups backups,
-            Engine engine,
+            Calls calls,
+            StoreMachine machine,
             Settings settings,
             Consumer<Event> events,
             Surroundings surroundings) {
         this.backups = backups;
-        this.engine = engine;
+        this.lost = new LostData(backups, calls, machine, settings);
+        this.engine = calls.engine();
         this.settings = settings;
         this.events = events;
         this.clock = surroundings.wallClock();
         Duration interval = settings.get(Settings.BACKUP_INTERVAL);
+        if (!interval.isZero()) {
+            prepare();
+        }
         this.thread =
                 interval.isZero()
                         ? null
@@ -54,26 +67,81 @@ public final class BackupSchedule implements AutoCloseable {
                                 .start(() -> run(interval));
     }
 
+    private void prepare() {
+        if (settings.get(ClusterSettings.LEAVE_ON_STOP) && backups.isPrivate()) {
+            System.getLogger("concord")
+                    .log(
+                            Level.WARNING,
+                            "The backups are in data.dir, which cluster.leave-on-stop expects to be"
+                                    + " lost with this instance. Set backup.dir to storage that outlives it.");
+        }
+        if (lost.isUnwritten()) {
+            quietly(lost::requireNone); // before the first writes can overtake the backups
+        }
+    }
+
     private void run(Duration interval) {
         Instant due = Instant.MIN;
-        long sleep = 0;
-        while (!isClosedWithin(sleep)) {
-            sleep = LONGEST_SLEEP_MILLIS;
+        boolean wasLeader = false;
+        long retryNanos = System.nanoTime();
+        for (long sleep = 0; !isClosedWithin(sleep); sleep = LONGEST_SLEEP_MILLIS) {
+            quietly(lost::save);
+            boolean isLeader = engine.status().role() == Role.LEADER;
+            if (isLeader != wasLeader) {
+                wasLeader = isLeader;
+                due = Instant.MIN;
+            }
+            // A former leader has backups of its own to delete.
+            boolean hasWork = isLeader || (backups.isPrivate() && hasLeader());
             try {
-                if (clock.instant().isBefore(due) || engine.status().role() != Role.LEADER) {
-                    continue;
-                }
-                due = newest().plus(interval);
-                if (!clock.instant().isBefore(due)) {
-                    due = backups.create().createdAt().plus(interval);
-                    backups.cleanup();
+                if (hasWork
+                        && System.nanoTime() - retryNanos >= 0
+                        && !clock.instant().isBefore(due)) {
+                    due = step(interval, isLeader);
                 }
             } catch (RuntimeException e) { // a bug must not silently end the schedule
-                if (closed.getCount() > 0) {
-                    events.accept(new Event.BackupFailed(settings.get(Settings.NODE_ID), e));
-                }
-                sleep = PAUSE_MILLIS;
+                failed(e);
+                retryNanos = System.nanoTime() + PAUSE_NANOS;
             }
+        }
+    }
+
+    /// @return when the next step is due
+    private Instant step(Duration interval, boolean isLeader) {
+        lost.requireNone();
+        if (lost.isUnwritten()) {
+            return Instant.MIN;
+        }
+        try {
+            backups.cleanup();
+        } catch (ConcordException e) { // a file that cannot be deleted must not prevent a backup
+            failed(e);
+        }
+        Instant due = (isLeader ? newest() : clock.instant()).plus(interval);
+        if (isLeader && !clock.instant().isBefore(due)) {
+            due = backups.create().createdAt().plus(interval);
+            backups.cleanup();
+        }
+        return due;
+    }
+
+    private boolean hasLeader() {
+        return engine.status().leader().isPresent();
+    }
+
+    private void quietly(Runnable check) {
+        try {
+            if (hasLeader()) {
+                check.run();
+            }
+        } catch (ConcordException e) {
+            // The leader's next step repeats it, and reports a failure.
+        }
+    }
+
+    private void failed(RuntimeException e) {
+        if (closed.getCount() > 0) {
+            events.accept(new Event.BackupFailed(settings.get(Settings.NODE_ID), e));
         }
     }
 
@@ -108,6 +176,7 @@ public final class BackupSchedule implements AutoCloseable {
         running.interrupt();
         try {
             running.join();
+            quietly(lost::save);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -112,7 +112,7 @@ public final class FirstRestore {
     }
 
     /// Goes by the time in the name, which a damaged file still has. Such a file may be this
-    /// cluster's.
+    /// cluster's. A backup of an unwritten store is the last choice.
     private Optional<String> newest() throws IOException {
         // A directory that was chosen and is missing may be a volume that is not mounted.
         boolean mayBeMissing = !settings.isSet(Settings.BACKUP_DIR) && Files.notExists(directory);
@@ -121,8 +121,12 @@ public final class FirstRestore {
         }
         return backups.list().stream()
                 .filter(it -> it.problem().isPresent() || it.cluster().equals(cluster))
-                .map(Backup::name)
-                .max(Comparator.naturalOrder());
+                .max(Comparator.comparing(FirstRestore::mayHaveData).thenComparing(Backup::name))
+                .map(Backup::name);
+    }
+
+    private static boolean mayHaveData(Backup backup) {
+        return backup.revision() > 0 || backup.problem().isPresent();
     }
 
     private void startEmpty() throws IOException {

@@ -1,5 +1,6 @@
 package concord.core.backup;
 
+import concord.core.value.DiskReserve;
 import concord.core.Backup;
 import concord.core.BackupDownload;
 import concord.core.Backups;
@@ -61,7 +62,21 @@ public final class LocalBackups implements Backups {
         this.release = release;
         this.events = events;
         this.clock = clock;
-        this.directory = new BackupDirectory(settings.backupDirectory());
+        this.directory = new BackupDirectory(settings.backupDirectory(), DiskReserve.of(settings));
+    }
+
+    /// Deletes the files of killed writers, when a durable member starts.
+    public void deleteLeftovers() {
+        try {
+            directory.deleteLeftovers(clock.instant());
+        } catch (ConcordException.Unavailable e) {
+            // The store works without the directory, and the first backup reports it.
+        }
+    }
+
+    /// Whether no other member uses the directory.
+    boolean isPrivate() {
+        return directory.isPrivate();
     }
 
     @Override

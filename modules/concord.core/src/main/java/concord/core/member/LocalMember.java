@@ -116,6 +116,9 @@ public final class LocalMember implements AutoCloseable {
                         Release.version(),
                         observers::on,
                         surroundings.wallClock());
+        if (directory.isPresent()) {
+            backups.deleteLeftovers();
+        }
         if (settings.get(Settings.BACKUP_RESTORE_IF_EMPTY)) {
             try { // before anything can write to the store or back it up
                 new FirstRestore(backups, calls, machine, settings, System.getLogger("concord"))
@@ -125,7 +128,8 @@ public final class LocalMember implements AutoCloseable {
                 throw e;
             }
         }
-        this.schedule = new BackupSchedule(backups, engine, settings, observers::on, surroundings);
+        this.schedule =
+                new BackupSchedule(backups, calls, machine, settings, observers::on, surroundings);
         this.local =
                 new LocalHandler(
                         machine,

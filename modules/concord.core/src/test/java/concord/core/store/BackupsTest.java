@@ -303,7 +303,8 @@ class BackupsTest {
                         .set(Settings.BACKUP_KEEP_COUNT, 1)
                         .set(Settings.BACKUP_KEEP_DAYS, 0)
                         .build();
-        try (Concord _ = open(settings)) {
+        try (Concord scheduled = open(settings)) {
+            scheduled.store().put("a", Value.of(1));
             String first = await(Event.BackupMade.class).name();
             now = now.plus(Duration.ofHours(24));
             String second = await(Event.BackupMade.class).name();
@@ -323,6 +324,7 @@ class BackupsTest {
                         .build();
         events.clear();
         try (Concord other = open(settings)) {
+            other.store().put("a", Value.of(1));
             String own = await(Event.BackupMade.class).name();
             assertEquals(2, other.backups().list().size());
             now = now.plusSeconds(1);

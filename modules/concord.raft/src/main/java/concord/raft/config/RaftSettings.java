@@ -1,5 +1,6 @@
 package concord.raft.config;
 
+import concord.core.value.DiskReserve;
 import concord.core.ClusterSettings;
 import concord.core.Setting;
 import concord.raft.tls.MemberFiles;
@@ -23,14 +24,7 @@ public final class RaftSettings {
                             + " compacted.");
 
     /// `limits.disk-reserve`: the disk space kept free.
-    public static final Setting<Long> DISK_RESERVE =
-            Setting.size(
-                    "limits.disk-reserve",
-                    64L << 20,
-                    1L << 20,
-                    1L << 40,
-                    "Writes are rejected while the disk of data.dir has less free"
-                            + " space than this.");
+    public static final Setting<Long> DISK_RESERVE = DiskReserve.SETTING;
 
     /// `raft.skip-entries`: log entries that no member can apply.
     public static final Setting<String> SKIP_ENTRIES =

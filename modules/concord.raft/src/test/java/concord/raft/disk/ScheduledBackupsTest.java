@@ -1,0 +1,161 @@
+package concord.raft.disk;
+
+import concord.core.Setting;
+import concord.core.Backup;
+import concord.core.Backups;
+import java.io.ByteArrayInputStream;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.raft.Durable;
+import java.time.Duration;
+import concord.core.spi.Event;
+import org.junit.jupiter.api.function.Executable;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import concord.core.Settings;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import concord.core.Value;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/// Scheduled backups neither fill the disk nor displace the backups of lost data.
+class ScheduledBackupsTest {
+
+    /// Without the upper bound, so that it can exceed the free space of any disk.
+    private static final Setting<Long> ANY_RESERVE =
+            Setting.size("limits.disk-reserve", 1, 1, Long.MAX_VALUE, "");
+
+    @TempDir Path directory;
+
+    private Durable member(String name) {
+        return new Durable(directory.resolve(name))
+                .with(Settings.BACKUP_DIR, directory.resolve("backups"));
+    }
+
+    private Durable scheduled(String name) {
+        return member(name)
+                .with(Settings.BACKUP_INTERVAL, Duration.ofMillis(1))
+                .with(Settings.BACKUP_KEEP_COUNT, 1)
+                .with(Settings.BACKUP_KEEP_DAYS, 0);
+    }
+
+    private List<Backup> twoGoodBackups() {
+        try (Concord concord = member("good").open()) {
+            concord.store().put("key", Value.of("good"));
+            concord.backups().create();
+            concord.backups().create();
+            return concord.backups().list();
+        }
+    }
+
+    private static void assertFails(Durable member, String reason) {
+        Durable.await(() ->
+                !member.events(Event.BackupFailed.class).isEmpty()
+                        || !member.events(Event.BackupMade.class).isEmpty());
+        assertEquals(List.of(), member.events(Event.BackupMade.class));
+        String said = member.events(Event.BackupFailed.class).toString();
+        assertTrue(said.contains(reason), said);
+    }
+
+    private void assertBacksUp(String name) {
+        Durable member = scheduled(name);
+        try (Concord _ = member.open()) {
+            Durable.await(() -> !member.events(Event.BackupMade.class).isEmpty());
+        }
+    }
+
+    @Test
+    void retentionRunsAlthoughNoBackupFits() {
+        List<Backup> good = twoGoodBackups();
+        Durable full = scheduled("good").with(ANY_RESERVE, 1L << 60);
+        try (Concord concord = full.open()) {
+            assertFails(full, "limits.disk-reserve");
+            assertEquals(good.subList(0, 1), concord.backups().list());
+        }
+    }
+
+    /// In memory, where no engine refuses the log entry of a backup.
+    @Test
+    void noBackupFileTakesTheReserve() {
+        Settings settings =
+                Settings.builder()
+                        .set(Settings.DATA_DIR, directory)
+                        .set(ANY_RESERVE, 1L << 60)
+                        .build();
+        try (Concord concord = Concord.inMemory(settings)) {
+            Backups backups = concord.backups();
+            for (Executable write :
+                    List.<Executable>of(
+                            backups::create,
+                            backups::download,
+                            () -> backups.restore(new ByteArrayInputStream(new byte[1])))) {
+                String said = assertThrows(ConcordException.Unavailable.class, write).toString();
+                assertTrue(said.contains("limits.disk-reserve"), said);
+            }
+            assertEquals(List.of(), Durable.list(settings.backupDirectory()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStoreThatStartedEmptyWaitsForARestoreOrForTheBackupsToGo(boolean restores)
+            throws IOException {
+        List<Backup> good = twoGoodBackups();
+        try (Concord concord = scheduled("empty").open()) {
+            Durable.fill(concord.store(), "overtakes the revision of the backups", 5, 10);
+        }
+        Durable restarted = scheduled("empty");
+        try (Concord concord = restarted.open()) {
+            assertFails(restarted, good.getFirst().name());
+            assertEquals(good, concord.backups().list());
+            if (restores) {
+                concord.backups().restore(good.getFirst().name());
+            } else {
+                Files.move(directory.resolve("backups"), directory.resolve("aside"));
+            }
+        }
+        assertBacksUp("empty");
+    }
+
+    @Test
+    void anOlderStateDoesNotDisplaceTheBackupOfALaterOne() {
+        try (Concord older = member("older").open();
+                Concord later = member("later").open()) {
+            older.store().put("key", Value.of(1));
+            Durable.fill(later.store(), "key", 5, 10);
+            later.backups().create();
+        }
+        Durable older = scheduled("older");
+        try (Concord _ = older.open()) {
+            assertFails(older, "has data that this store lacks");
+        }
+        assertBacksUp("later");
+    }
+
+    @Test
+    void restoreIfEmptyPassesOverTheBackupOfAnUnwrittenStore() {
+        twoGoodBackups();
+        Durable unwritten = scheduled("empty");
+        try (Concord empty = unwritten.open()) {
+            assertFails(unwritten, "has data that this store lacks");
+            empty.backups().create();
+        }
+        try (Concord next = member("empty").with(Settings.BACKUP_RESTORE_IF_EMPTY, true).open()) {
+            assertTrue(next.store().get("key").isPresent());
+        }
+    }
+
+    @Test
+    void aStartDeletesTheFileOfAKilledBackup() throws IOException {
+        Path backups = Files.createDirectory(directory.resolve("backups"));
+        Files.createFile(backups.resolve("concord_backup_20200101T000000Z.backup.tmp"));
+        new Durable(directory).open().close();
+        assertEquals(List.of(), Durable.list(backups));
+    }
+}
