@@ -15,6 +15,7 @@ import concord.core.spi.OperationEnd;
 import concord.core.spi.OperationKind;
 import concord.core.spi.OperationKind.Nature;
 import concord.core.spi.OperationObserver;
+import concord.core.value.DiskReserve;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +88,7 @@ final class AuditObserver implements Observer, OperationObserver {
                         new Journal(
                                 directory,
                                 disk,
+                                room(settings, directory),
                                 settings.get(AuditProvider.FILE_MAX_BYTES),
                                 resume,
                                 Journal.today(clock));
@@ -105,6 +107,22 @@ final class AuditObserver implements Observer, OperationObserver {
                             + " or set audit.enabled to false",
                     e);
         }
+    }
+
+    /// A trail that may drop lines gives way before writes are refused. One that may not goes on
+    /// for longer, since the operations that free space need their lines.
+    private static Journal.Room room(Settings settings, Path directory) {
+        DiskReserve reserve = DiskReserve.of(settings);
+        long freeBytes =
+                switch (settings.get(AuditProvider.WHEN_FULL)) {
+                    case DROP -> reserve.workingBytes();
+                    case WAIT -> reserve.lastBytes();
+                };
+        return bytes ->
+                reserve.require(
+                        directory,
+                        freeBytes + bytes,
+                        "lower audit.retention-days, or set audit.dir to another disk");
     }
 
     private static void warn(Path directory, TailRepair.ResumePoint resume) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -53,6 +54,9 @@ final class AuditWriter implements Runnable {
     private volatile boolean ended;
     private volatile boolean died;
     private volatile long closeBy;
+
+    /// The files that retention has deleted, until a line records them.
+    private final List<TrailFile> deletedUntold = new ArrayList<>();
 
     private long droppedTold;
     private long syncedAt = System.nanoTime();
@@ -156,6 +160,10 @@ final class AuditWriter implements Runnable {
     }
 
     private boolean step() {
+        if (!deletedUntold.isEmpty()) {
+            tellOfDeleted();
+            flush();
+        }
         AuditEvent event = queue.drain();
         if (event == null) {
             if (closing) {
@@ -257,29 +265,43 @@ final class AuditWriter implements Runnable {
 
     /// Deletes expired files. Failures are retried at the next rotation.
     private void retain() {
+        deleteExpired();
+        tellOfDeleted();
+    }
+
+    private void deleteExpired() {
         LocalDate oldest = Journal.today(clock).minusDays(retentionDays);
         try {
             List<TrailFile> deleted = journal.deleteBefore(oldest);
-            if (!deleted.isEmpty()) {
+            if (deletedUntold.addAll(deleted)) {
                 log.log(
                         INFO,
                         "Files of the audit trail older than {0} days were deleted: {1}.",
                         retentionDays,
                         deleted);
-                tell(
-                        new AuditEvent.Told(
-                                "audit.retention",
-                                "ok",
-                                now(),
-                                "files",
-                                deleted.size(),
-                                "first",
-                                deleted.getFirst().toString(),
-                                "last",
-                                deleted.getLast().toString()));
             }
         } catch (IOException e) {
-            log.log(WARNING, "Old files of the audit trail could not be deleted.", e);
+            if (failure == null) {
+                log.log(WARNING, "Old files of the audit trail could not be deleted.", e);
+            }
+        }
+    }
+
+    private void tellOfDeleted() {
+        List<TrailFile> deleted = List.copyOf(deletedUntold);
+        deletedUntold.clear();
+        if (!deleted.isEmpty()) {
+            tell(
+                    new AuditEvent.Told(
+                            "audit.retention",
+                            "ok",
+                            now(),
+                            "files",
+                            deleted.size(),
+                            "first",
+                            deleted.getFirst().toString(),
+                            "last",
+                            deleted.getLast().toString()));
         }
     }
 
@@ -329,6 +351,7 @@ final class AuditWriter implements Runnable {
                 failure = "cannot " + what + ": " + e.getMessage();
                 failures.incrementAndGet();
                 queue.signal(); // lets waiting producers fail fast
+                deleteExpired(); // on a full disk, no rotation would ever get to it
                 if (closing && System.nanoTime() - closeBy >= 0) {
                     return false;
                 }

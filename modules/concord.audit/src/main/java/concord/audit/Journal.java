@@ -21,8 +21,15 @@ import java.util.Optional;
 /// head. Every failed operation can be retried.
 final class Journal implements AutoCloseable {
 
+    /// Fails if lines of this size must not be appended now.
+    @FunctionalInterface
+    interface Room {
+        void require(long bytes) throws IOException;
+    }
+
     private final Path directory;
     private final Disk disk;
+    private final Room room;
     private final long fileMaxBytes;
     private final Head.Writer headWriter;
     private TrailFile name;
@@ -38,12 +45,14 @@ final class Journal implements AutoCloseable {
     Journal(
             Path directory,
             Disk disk,
+            Room room,
             long fileMaxBytes,
             TailRepair.ResumePoint resume,
             LocalDate today)
             throws IOException {
         this.directory = directory;
         this.disk = disk;
+        this.room = room;
         this.fileMaxBytes = fileMaxBytes;
         this.base = resume.base();
         this.synced = resume.last();
@@ -101,6 +110,7 @@ final class Journal implements AutoCloseable {
     ///
     /// @param last the last of them
     void append(JsonBuffer lines, AuditAnchor last) throws IOException {
+        room.require(lines.length());
         file.write(ByteBuffer.wrap(lines.array(), 0, lines.length()), size);
         size += lines.length();
         appended = last;
@@ -164,6 +174,7 @@ final class Journal implements AutoCloseable {
             headWriter.force();
         }
         for (TrailFile gone : old) {
+            Files.deleteIfExists(directory.resolve(gone + ".cut"));
             Files.deleteIfExists(gone.in(directory));
         }
         Sync.force(directory);

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Setting;
+import concord.core.Settings;
 import concord.core.Value;
 import concord.core.audit.AuditCounts;
 import concord.core.audit.AuditQuery;
@@ -89,6 +91,53 @@ class FullTest {
         disk.full = true;
         concord.store().put("unwritten", Value.of(1));
         await(() -> counts(concord).failures() > 0);
+    }
+
+    @Test
+    void theTrailDoesNotUseUpTheReserve() {
+        Settings settings =
+                Trails.settings(directory).toBuilder()
+                        .set(Settings.DATA_DIR, directory)
+                        .set(
+                                Setting.size("limits.disk-reserve", 1, 1, Long.MAX_VALUE, ""),
+                                1L << 60)
+                        .set(AuditProvider.ENABLED, true)
+                        .build();
+        try (Concord concord = Concord.inMemory(settings)) {
+            await(() -> counts(concord).failures() > 0 || counts(concord).written() > 0);
+            var refused =
+                    assertThrows(
+                            ConcordException.Unavailable.class, () -> Trails.put(concord, 0, 1));
+            assertTrue(refused.toString().contains("limits.disk-reserve"), refused::toString);
+        }
+    }
+
+    @Test
+    void expiredFilesAreDeletedWhileTheDiskIsFull() throws IOException {
+        Trails.Clock clock = new Trails.Clock("2026-01-01T12:00:00Z");
+        Disk headWritable =
+                (path, options) ->
+                        (path.endsWith("audit.head") ? Disk.REAL : disk).open(path, options);
+        try (Concord concord = member(directory, clock, headWritable)) {
+            concord.access().audit().rotate();
+            await(() -> counts(concord).waiting() == 0);
+            Path old = Trails.files(directory).getFirst();
+            Path cut = Files.createFile(Path.of(old + ".cut"));
+            fill(concord);
+            clock.set("2027-01-01T12:00:00Z");
+            long failures = counts(concord).failures();
+            await(() -> !Files.exists(old) || counts(concord).failures() > failures + 1);
+            assertFalse(Files.exists(old));
+            assertFalse(Files.exists(cut));
+            disk.full = false;
+        }
+        assertEquals(
+                1,
+                lines(new FileTrail(directory), AuditQuery.ALL.operation("audit.retention"))
+                        .stream()
+                        .filter(it -> it.contains("audit_2026-01-01.jsonl"))
+                        .count());
+        assertTrue(Trails.verify(directory).holds());
     }
 
     @Test

@@ -68,7 +68,7 @@ class LargeTrailTest {
         var event = new AuditEvent.Asked(call, end, "", micros);
         long lines = 0;
         try (Journal journal =
-                new Journal(directory, Disk.REAL, 100L << 20, place, LocalDate.EPOCH)) {
+                new Journal(directory, Disk.REAL, _ -> {}, 100L << 20, place, LocalDate.EPOCH)) {
             for (long bytes = 0; bytes < BYTES; bytes += writer.text().length()) {
                 writer.clear();
                 if (journal.isOver(micros, 0)) {

@@ -1,11 +1,11 @@
 package concord.core.backup;
 
-import concord.core.value.DiskReserve;
 import concord.core.Backup;
 import concord.core.ConcordException;
 import concord.core.file.OwnerOnly;
 import concord.core.file.Sync;
 import concord.core.machine.BackupFormat;
+import concord.core.value.DiskReserve;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,17 +1,17 @@
 package concord.core.backup;
 
-import concord.core.store.Calls;
+import concord.core.Backup;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
-import java.lang.System.Logger.Level;
-import concord.core.machine.StoreMachine;
-import concord.core.Backup;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.machine.StoreMachine;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Surroundings;
 import concord.core.spi.VitalThreads;
+import concord.core.store.Calls;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

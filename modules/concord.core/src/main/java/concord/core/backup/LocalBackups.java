@@ -1,6 +1,5 @@
 package concord.core.backup;
 
-import concord.core.value.DiskReserve;
 import concord.core.Backup;
 import concord.core.BackupDownload;
 import concord.core.Backups;
@@ -18,6 +17,7 @@ import concord.core.request.Context;
 import concord.core.spi.Event;
 import concord.core.spi.MemoryBounds;
 import concord.core.store.Calls;
+import concord.core.value.DiskReserve;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

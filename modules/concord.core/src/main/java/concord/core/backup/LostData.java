@@ -1,16 +1,17 @@
 package concord.core.backup;
 
-import concord.core.request.Attribute;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import concord.core.Backup;
-import concord.core.store.Calls;
-import concord.core.command.Command;
 import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.request.Context;
-import java.util.List;
 import concord.core.Settings;
+import concord.core.command.Command;
 import concord.core.machine.StoreMachine;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import concord.core.request.Attribute;
+import concord.core.request.Context;
+import concord.core.store.Calls;
+import java.util.List;
 
 /// Notices backups with data that the store has lost, as after a start with the wrong `data.dir`.
 /// Backups of such a store would displace them.

@@ -1,10 +1,10 @@
 package concord.core.backup;
 
 import concord.core.value.DiskReserve;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.io.FilterOutputStream;
 
 /// Ends the writing of a backup before it takes space that the log needs.
 final class ReserveGuard extends FilterOutputStream {

@@ -1,10 +1,10 @@
 package concord.core.value;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
 import concord.core.Setting;
 import concord.core.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// The space that a member's own files leave free on the disk of its log.
 ///

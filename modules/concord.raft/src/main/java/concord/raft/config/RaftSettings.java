@@ -1,8 +1,8 @@
 package concord.raft.config;
 
-import concord.core.value.DiskReserve;
 import concord.core.ClusterSettings;
 import concord.core.Setting;
+import concord.core.value.DiskReserve;
 import concord.raft.tls.MemberFiles;
 import concord.raft.tls.MutualTls;
 import java.time.Duration;

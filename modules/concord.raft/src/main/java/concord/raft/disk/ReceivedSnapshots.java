@@ -53,6 +53,18 @@ public record ReceivedSnapshots(Path group) {
         }
     }
 
+    /// Frees the space of unfinished transfers. An empty directory stays for [#hasAny].
+    public void abandon() throws IOException {
+        if (hasAny()) {
+            Path trace = Files.createDirectories(transfers().resolve("abandoned"));
+            Sync.force(transfers());
+            delete(
+                    DataDirectory.tree(transfers()).stream()
+                            .filter(it -> !it.equals(trace))
+                            .toList());
+        }
+    }
+
     public void deleteAll() throws IOException {
         delete(DataDirectory.tree(transfers()));
     }

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Repairs the log after a crash, before Ratis reads it.
 ///
@@ -27,6 +30,9 @@ public final class TailRepair {
 
     /// Room for the file system's own records of a new file.
     private static final long SPARE_BYTES = 1 << 20;
+
+    /// Each copy is a whole segment, and a member that keeps crashing makes one at every start.
+    private static final int KEPT_COPIES = 3;
 
     private TailRepair() {}
 
@@ -99,6 +105,7 @@ public final class TailRepair {
 
     private static Path copy(Path segment, Path copies) throws IOException {
         Files.createDirectories(copies);
+        deleteOldCopies(copies);
         int number = 1;
         Path copy;
         do {
@@ -107,6 +114,22 @@ public final class TailRepair {
         Files.copy(segment, copy);
         Sync.force(copy);
         return copy;
+    }
+
+    private static void deleteOldCopies(Path copies) throws IOException {
+        try (Stream<Path> files = Files.list(copies)) {
+            List<Path> old =
+                    files.filter(it ->
+                                    it.getFileName()
+                                            .toString()
+                                            .matches("log_inprogress_\\d+\\.\\d+"))
+                            .sorted(Comparator.comparingLong(it -> -it.toFile().lastModified()))
+                            .skip(KEPT_COPIES - 1)
+                            .toList();
+            for (Path copy : old) {
+                Files.delete(copy);
+            }
+        }
     }
 
     /// Finds the first damage in the closed segments, to explain why Ratis rejected the log.

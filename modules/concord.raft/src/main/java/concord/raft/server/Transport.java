@@ -2,8 +2,10 @@ package concord.raft.server;
 
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
+import concord.core.value.DiskReserve;
 import concord.raft.net.GrpcTransport;
 import concord.raft.net.SerializingInterceptor;
+import concord.raft.net.SnapshotReceiver;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.RecipientInterceptor;
 import concord.raft.peer.WireInterceptor;
@@ -44,6 +46,7 @@ public record Transport(RaftProperties properties, Parameters parameters) {
                                     parts.links().loop(), service, parts.receiver(), serializing));
                     builder.addService(service.definition());
                     builder.intercept(parts.receiver()); // the first is closest to Ratis
+                    builder.intercept(new SnapshotReceiver(directory, DiskReserve.of(settings)));
                     builder.intercept(serializing);
                     builder.intercept(new RecipientInterceptor(node));
                     if (!wire.equals(Surroundings.Wire.OPEN)) {

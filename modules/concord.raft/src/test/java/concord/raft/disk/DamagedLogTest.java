@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +82,12 @@ class DamagedLogTest {
         byte[] bytes = Files.readAllBytes(segment);
         byte[] garbage = "this is no log entry".repeat(20).getBytes(StandardCharsets.UTF_8);
         int end = endOf(bytes);
+        Path copies = Files.createDirectories(directory.resolve("repaired"));
+        for (int i = 1; i <= 4; i++) {
+            Files.setLastModifiedTime(
+                    Files.createFile(copies.resolve("log_inprogress_9." + i)),
+                    FileTime.fromMillis(i * 1000L));
+        }
         byte[] torn = Arrays.copyOf(bytes, end + 4096);
         System.arraycopy(garbage, 0, torn, end, garbage.length);
         Files.write(segment, torn);
@@ -89,6 +96,8 @@ class DamagedLogTest {
             assertAllThere(concord);
         }
         assertEquals(1, member.events(Event.TailRepaired.class).size());
+        assertEquals(3, Durable.list(copies).size(), "only the newest copies are kept");
+        assertTrue(Files.exists(copies.resolve("log_inprogress_9.4")));
     }
 
     @Test

@@ -1,28 +1,29 @@
 package concord.raft.disk;
 
-import concord.core.Setting;
-import concord.core.Backup;
-import concord.core.Backups;
-import java.io.ByteArrayInputStream;
-import concord.core.Concord;
-import concord.core.ConcordException;
-import concord.raft.Durable;
-import java.time.Duration;
-import concord.core.spi.Event;
-import org.junit.jupiter.api.function.Executable;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import concord.core.Settings;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import concord.core.Value;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Backup;
+import concord.core.Backups;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Setting;
+import concord.core.Settings;
+import concord.core.Value;
+import concord.core.spi.Event;
+import concord.raft.Durable;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Scheduled backups neither fill the disk nor displace the backups of lost data.
 class ScheduledBackupsTest {
