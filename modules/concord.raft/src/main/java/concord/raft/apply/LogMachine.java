@@ -13,6 +13,7 @@ import concord.raft.disk.LogProgress;
 import concord.raft.disk.ReceivedSnapshots;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.Snapshots;
+import concord.raft.disk.StoredMembership;
 import concord.raft.peer.RefusedEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -419,6 +420,7 @@ public final class LogMachine extends BaseStateMachine
     @Override
     public void notifyConfigurationChanged(
             long term, long index, RaftConfigurationProto configuration) {
+        requireStored(index);
         listener.onMembersChanged(
                 LogProtoUtils.toRaftConfiguration(
                         LogEntryProto.newBuilder()
@@ -426,6 +428,18 @@ public final class LogMachine extends BaseStateMachine
                                 .setIndex(index)
                                 .setConfigurationEntry(configuration)
                                 .build()));
+    }
+
+    /// Ratis only logs a failure to store a configuration. Once its entry is purged, the member
+    /// would start with an older one.
+    private void requireStored(long index) {
+        try {
+            if (StoredMembership.entry(received.group()).getIndex() != index) {
+                throw new IOException("the list of members was not stored");
+            }
+        } catch (IOException e) {
+            notifyLogFailed(e, null);
+        }
     }
 
     @Override

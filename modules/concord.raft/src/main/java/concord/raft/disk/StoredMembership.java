@@ -118,9 +118,8 @@ public final class StoredMembership {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            RaftConfiguration members =
-                    LogProtoUtils.toRaftConfiguration(LogEntryProto.parseFrom(in));
+        try {
+            RaftConfiguration members = LogProtoUtils.toRaftConfiguration(entry(group));
             members.getAllPeers().forEach(Peer::of); // checks names and addresses
             return Optional.of(members);
         } catch (IOException | RuntimeException e) {
@@ -132,6 +131,13 @@ public final class StoredMembership {
                                     + ")");
             refusal.addSuppressed(e);
             throw refusal;
+        }
+    }
+
+    /// The log entry of the configuration that a group has applied last.
+    public static LogEntryProto entry(Path group) throws IOException {
+        try (InputStream in = Files.newInputStream(group.resolve(CURRENT).resolve(CONFIGURATION))) {
+            return LogEntryProto.parseFrom(in);
         }
     }
 

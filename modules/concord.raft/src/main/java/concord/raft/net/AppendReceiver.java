@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ConfigurationHooks;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -53,6 +54,14 @@ public final class AppendReceiver implements ServerInterceptor {
                 .equals(RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName());
     }
 
+    /// A transfer of leadership begins an election without a timeout.
+    private static boolean startsElection(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName()
+                .equals(
+                        RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod()
+                                .getFullMethodName());
+    }
+
     /// Whether this member is a follower, and not about to stand for election. In any other role,
     /// an append waits for threads to end.
     public boolean isFollowing() {
@@ -68,6 +77,10 @@ public final class AppendReceiver implements ServerInterceptor {
     public <I, O> ServerCall.Listener<I> interceptCall(
             ServerCall<I, O> call, Metadata headers, ServerCallHandler<I, O> next) {
         if (!serves(call.getMethodDescriptor())) {
+            assert division == null
+                            || !startsElection(call.getMethodDescriptor())
+                            || ConfigurationHooks.actsOnNewest(division)
+                    : "a member acts on the newest configuration in its log (dissertation, §4.1)";
             return next.startCall(call, headers);
         }
         call.sendHeaders(new Metadata());

@@ -1,5 +1,6 @@
 package concord.raft.net;
 
+import concord.raft.disk.StoredMembership;
 import concord.raft.peer.Connection;
 import java.io.IOException;
 import java.util.UUID;
@@ -8,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -36,6 +38,10 @@ final class SnapshotSender {
     }
 
     private void send(SnapshotInfo snapshot) throws IOException, InterruptedException {
+        // It is committed, and no older than the snapshot. Ratis would send the newest one.
+        LogEntryProto configuration =
+                StoredMembership.entry(
+                        leader.getServer().getRaftStorage().getStorageDir().getRoot().toPath());
         Connection.Stream<InstallSnapshotRequestProto> stream =
                 connection.open(
                         RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(),
@@ -45,7 +51,10 @@ final class SnapshotSender {
             boolean isFirst = true;
             for (InstallSnapshotRequestProto chunk :
                     leader.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
-                stream.send(chunk);
+                stream.send(
+                        chunk.toBuilder()
+                                .setLastRaftConfigurationLogEntryProto(configuration)
+                                .build());
                 if (!isFirst && !wantsMore()) {
                     return;
                 }

@@ -77,7 +77,7 @@ record Launch(
         builder.environment()
                 .put(
                         "CONCORD_JAVA_OPTS",
-                        "%s %s -ea:concord... -Xmx%dm -XX:+UseSerialGC -cp %s"
+                        "%s %s -ea:concord... -ea:org.apache.ratis.server... -Xmx%dm -XX:+UseSerialGC -cp %s"
                                 .formatted(
                                         System.getenv().getOrDefault("CONCORD_JAVA_OPTS", ""),
                                         dns.map(it -> FRUGAL + " -Djdk.net.hosts.file=" + it)

@@ -1,0 +1,94 @@
+package concord.raft.server;
+
+import static concord.raft.server.ScriptedFollower.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member acts on the newest configuration in its log, whatever leaders send it. Its log says
+/// that it was the only voter, and then gave its vote to `b`.
+@Timeout(60)
+class NewestConfigurationTest {
+    private ScriptedFollower member;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        member = new ScriptedFollower(directory);
+        member.append(2, null, entry(1, 0, "a"), entry(1, 1), entry(2, 2, "b"), entry(2, 3));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        member.close();
+    }
+
+    private void assertVoters(String... expected) throws IOException {
+        assertEquals(List.of(expected), member.voters());
+        member.restart();
+        assertEquals(List.of(expected), member.voters(), "after a restart");
+    }
+
+    @Test
+    void entriesThatItHasChangeNothing() throws IOException {
+        member.append(2, null, entry(1, 0, "a"), entry(1, 1));
+        assertVoters("b");
+    }
+
+    @Test
+    void aConfigurationCountsIfItReplacesOtherEntries() throws IOException {
+        member.append(3, entry(1, 1), entry(3, 2, "c"), entry(3, 3, "d"));
+        assertVoters("d");
+    }
+
+    @Test
+    void aConfigurationEndsWithItsEntry() throws IOException {
+        member.append(3, entry(1, 0), entry(1, 1), entry(3, 2));
+        assertVoters("a");
+    }
+
+    @Test
+    void aFormerLeadersSnapshotChangesNothing() throws Exception {
+        assertEquals(
+                InstallSnapshotResult.NOT_LEADER,
+                member.install(1, entry(1, 9), entry(1, 0, "a"), true));
+        assertVoters("b");
+    }
+
+    @Test
+    void aPartOfASnapshotChangesNothing() throws Exception {
+        member.install(2, entry(2, 9), entry(2, 8, "c"), false);
+        assertVoters("b");
+    }
+
+    @Test
+    void theConfigurationOfASnapshotOutlastsOlderEntries() throws Exception {
+        member.install(2, entry(2, 9), entry(2, 20, "c"), true);
+        member.append(2, entry(2, 9), entry(2, 10));
+        assertVoters("c");
+    }
+
+    @Test
+    void aSnapshotOfEntriesThatItHasIsNotInstalled() throws Exception {
+        member.install(2, entry(1, 1), entry(1, 0, "a"), true);
+        assertEquals(3, member.log().getFlushIndex());
+        assertVoters("b");
+    }
+
+    @Test
+    void aSnapshotReplacesALongerLogThatContradictsIt() throws Exception {
+        member.append(2, entry(2, 3), entry(2, 4, "x"), entry(2, 5), entry(2, 6));
+        member.install(3, entry(3, 5), entry(3, 3, "c"), true);
+        assertNull(member.log().getTermIndex(4));
+        member.append(3, entry(3, 5), entry(3, 6));
+        assertVoters("c");
+    }
+}

@@ -1,0 +1,178 @@
+package concord.raft.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
+
+/// Our build of Ratis as the member `a`, to which a test sends a leader's requests. It never times
+/// out.
+final class ScriptedFollower implements AutoCloseable {
+    private final RaftGroupId group = RaftGroupId.randomId();
+    private final Path directory;
+    private RaftServer server;
+
+    ScriptedFollower(Path directory) throws IOException {
+        this.directory = directory;
+        this.server = start();
+    }
+
+    private RaftServer start() throws IOException {
+        RaftProperties properties = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_DAY);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_DAY);
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
+        RaftServer started =
+                RaftServer.newBuilder()
+                        .setServerId(RaftPeerId.valueOf("a"))
+                        .setGroup(RaftGroup.valueOf(group))
+                        .setStateMachine(new Stateless())
+                        .setOption(RaftStorage.StartupOption.RECOVER)
+                        .setProperties(properties)
+                        .build();
+        started.start();
+        return started;
+    }
+
+    void restart() throws IOException {
+        server.close();
+        server = start();
+    }
+
+    /// A configuration of these voters, or without any an ordinary entry.
+    static LogEntryProto entry(long term, long index, String... voters) {
+        LogEntryProto.Builder entry =
+                LogEntryProto.newBuilder()
+                        .setTerm(term)
+                        .setIndex(index)
+                        .setMetadataEntry(MetadataProto.getDefaultInstance());
+        for (String id : voters) {
+            entry.getConfigurationEntryBuilder()
+                    .addPeers(RaftPeer.newBuilder().setId(id).build().getRaftPeerProto());
+        }
+        return entry.build();
+    }
+
+    private RaftRpcRequestProto head() {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8("b"))
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group))
+                .build();
+    }
+
+    /// Appends entries, and commits none.
+    void append(long term, @Nullable LogEntryProto previous, LogEntryProto... entries)
+            throws IOException {
+        var request =
+                AppendEntriesRequestProto.newBuilder()
+                        .setServerRequest(head())
+                        .setLeaderTerm(term)
+                        .setLeaderCommit(-1)
+                        .addAllEntries(List.of(entries));
+        if (previous != null) {
+            request.setPreviousLog(TermIndex.valueOf(previous).toProto());
+        }
+        assertEquals(AppendResult.SUCCESS, server.appendEntries(request.build()).getResult());
+    }
+
+    /// Sends the first chunk of a snapshot that ends with an entry.
+    InstallSnapshotResult install(
+            long term, LogEntryProto last, LogEntryProto configuration, boolean isWhole)
+            throws IOException, NoSuchAlgorithmException {
+        var request =
+                InstallSnapshotRequestProto.newBuilder()
+                        .setServerRequest(head())
+                        .setLeaderTerm(term)
+                        .setLastRaftConfigurationLogEntryProto(configuration);
+        request.getSnapshotChunkBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setTermIndex(TermIndex.valueOf(last).toProto())
+                .setDone(isWhole)
+                .addFileChunks(
+                        FileChunkProto.newBuilder()
+                                .setFilename(
+                                        "sm/snapshot." + last.getTerm() + "_" + last.getIndex())
+                                .setFileDigest(
+                                        ByteString.copyFrom(
+                                                MessageDigest.getInstance("MD5").digest()))
+                                .setDone(isWhole));
+        return server.installSnapshot(request.build()).getResult();
+    }
+
+    List<String> voters() throws IOException {
+        return Lineup.names(server.getDivision(group).getRaftConf().getCurrentPeers());
+    }
+
+    RaftLog log() throws IOException {
+        return server.getDivision(group).getRaftLog();
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+
+    private static final class Stateless extends BaseStateMachine {
+        private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
+
+        @Override
+        public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage)
+                throws IOException {
+            super.initialize(server, id, storage);
+            snapshots.init(storage);
+            reinitialize();
+        }
+
+        @Override
+        public void pause() {
+            getLifeCycle().transition(LifeCycle.State.PAUSING);
+            getLifeCycle().transition(LifeCycle.State.PAUSED);
+        }
+
+        @Override
+        public void reinitialize() {
+            Optional.ofNullable(snapshots.loadLatestSnapshot())
+                    .ifPresent(it -> setLastAppliedTermIndex(it.getTermIndex()));
+            getLifeCycle().startAndTransition(() -> {});
+        }
+
+        @Override
+        public StateMachineStorage getStateMachineStorage() {
+            return snapshots;
+        }
+    }
+}
