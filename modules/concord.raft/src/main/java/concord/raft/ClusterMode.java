@@ -41,6 +41,7 @@ import concord.raft.pilot.Autopilot;
 import concord.raft.pilot.Decisions;
 import concord.raft.pilot.Enrolment;
 import concord.raft.read.ReadBarrier;
+import concord.raft.recovery.Reunion;
 import concord.raft.server.Lineup;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
@@ -76,6 +77,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Followers followers = new Followers();
     private final Consent consent;
     private final Formation formation;
+    private final Reunion reunion;
     private final Optional<ClusterId> known;
     private final RaftMember raft;
     private final LeadershipTransfer leadershipTransfer;
@@ -131,6 +133,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                 new Formation.Rules(
                         name, expected, network.isStatic() && !hasAutopilot, hasAutopilot);
         this.consent = new Consent(self, rules, links, directory);
+        this.reunion = new Reunion(self, directory, links);
         this.removal = new Removal(self.id());
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
@@ -211,7 +214,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
             throw known.map(it -> StoredMembership.explain(directory.group(it), e)).orElse(e);
         }
         if (known.isPresent()) {
-            enter(known.get(), consent.founders(known.get().toString()));
+            enter(
+                    reunion.await(known.get(), discovery, waiting),
+                    consent.founders(known.get().toString()));
             return;
         }
         Formation.Outcome outcome = formation.await();
@@ -411,6 +416,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public Optional<Peer> heardLeader() {
         return raft.leader().map(roster().byName()::get);
+    }
+
+    Reunion reunion() {
+        return reunion;
     }
 
     AddressAnnouncer announcer() {

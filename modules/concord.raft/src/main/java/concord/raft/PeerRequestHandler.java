@@ -16,6 +16,7 @@ import concord.raft.peer.PeerService;
 import concord.raft.peer.Request;
 import concord.raft.pilot.Enrolment;
 import concord.raft.read.ReadBarrier;
+import concord.raft.recovery.Reunion;
 import concord.raft.server.Lineup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -155,15 +156,17 @@ final class PeerRequestHandler implements PeerService.Handler {
 
     private CompletionStage<byte[]> form(Request request) {
         JsonNode step = Json.read(request.content());
+        boolean isReunion = step.path("do").asText().equals(Reunion.STEP);
         Optional<ClusterId> own = mode.id();
-        if (own.isPresent()) {
+        if (own.isPresent() && !isReunion) {
             return step.path("cluster").asText().equals(own.get().toString())
                     ? done(new byte[0])
                     : CompletableFuture.failedFuture(
                             new IllegalStateException(node + " is in another cluster"));
         }
         try {
-            return done(consent.answer(request.from(), step));
+            return done(
+                    isReunion ? mode.reunion().answer(step) : consent.answer(request.from(), step));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -51,10 +51,7 @@ public final class SnapshotCommands {
                         .option(NAME, "NAME", "This member. Default: default.")
                         .option(PEER_URLS, "URL", "Its peer URL. Default: http://localhost:2380.")
                         .option(CLUSTER, "NAME=URL,...", "All members. Default: only this one.")
-                        .option(
-                                TOKEN,
-                                "TEXT",
-                                "Tells this cluster from others that were restored from the same file. Several members need it.")
+                        .option(TOKEN, "TEXT", "The same on all members. Default: etcd-cluster.")
                         .flag(
                                 SKIP_HASH,
                                 "Accepts a file without a checksum: etcd's member/snap/db.")
@@ -66,7 +63,7 @@ public final class SnapshotCommands {
                                 "--mark-compacted",
                                 "Has no effect: old revisions are always compacted.")
                         .note(
-                                "For a cluster, restore every member with the same file, members and token. Use a new token each time. Revisions continue above all that the old cluster can have reached.")
+                                "For a cluster, restore every member with the same file, members and token. Revisions continue above all that the old cluster can have reached.")
                         .example("concord snapshot restore snapshot.db --data-dir restored");
         return List.of(
                 spec(status, SnapshotCommands::status), spec(restore, SnapshotCommands::restore));
@@ -163,12 +160,7 @@ public final class SnapshotCommands {
                     "%s has %s at %s, which %s lacks; correct one of them"
                             .formatted(CLUSTER, name, listed, PEER_URLS));
         }
-        if (members.size() > 1 && !call.flag(TOKEN)) {
-            throw new UsageException(
-                    "several members need "
-                            + TOKEN
-                            + "; give all the same text, and one that no earlier restore has used");
-        }
+
         return members.entrySet().stream()
                 .map(it -> it.getKey() + "@" + parse(CLUSTER, it.getValue(), Url::parse).address())
                 .collect(Collectors.joining(","));

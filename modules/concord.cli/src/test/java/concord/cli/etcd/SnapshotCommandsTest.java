@@ -74,12 +74,7 @@ class SnapshotCommandsTest {
         List<CompletableFuture<Concord>> members =
                 Stream.of(0, 1, 2)
                         .map(i -> {
-                            restore(
-                                            "--initial-cluster-token=t --initial-cluster "
-                                                    + urls
-                                                    + " --name m"
-                                                    + i)
-                                    .ok();
+                            restore("--initial-cluster " + urls + " --name m" + i).ok();
                             var settings =
                                     Map.of(
                                             "node.id",
@@ -164,7 +159,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void onlyTheSameFileMembersAndTokenGiveTheSameClusterId() throws IOException {
+    void onlyTheSameFileMembersAndTokenGiveTheSameProvisionalId() throws IOException {
         String id = clusterId("a" + PAIR);
         assertEquals(
                 id,
@@ -212,7 +207,6 @@ class SnapshotCommandsTest {
         "--initial-cluster default=a:1, expected http://HOST:PORT",
         "--initial-cluster default=http://a:1 --initial-advertise-peer-urls http://a:2, correct one",
         "--initial-advertise-peer-urls http://0.0.0.0:1, no member can connect",
-        "'--initial-cluster default=http://a:1,b=http://b:1', need --initial-cluster-token",
         "-w yaml, must be one of"
     })
     void refusesWrongFlags(String flags, String message) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// | `cluster` | the id of the member's cluster |
 /// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
 /// | `raft/` | Ratis' log, metadata and snapshots |
+/// | `restored/`, `reunion` | see [RestoredDirectory] |
 /// | `repaired/` | copies of log segments from before their torn tail was truncated |
 /// | `recovering/`, `replaced/` | see [GroupReplacement] |
 public final class DataDirectory implements AutoCloseable, Formation.Disk {
@@ -238,7 +239,12 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
 
     /// The directory of a cluster's Raft group.
     public Path group(ClusterId cluster) {
-        return raft().resolve(cluster.toString());
+        return Files.isDirectory(restored()) ? restored() : raft().resolve(cluster.toString());
+    }
+
+    /// Holds a restored group until its cluster has an id, since Ratis starts all in [#raft].
+    Path restored() {
+        return root.resolve("restored");
     }
 
     /// The directory of a cluster's log segments.

@@ -71,6 +71,9 @@ public final class GroupReplacement {
     }
 
     private void moveOld() throws IOException {
+        if (Files.isDirectory(directory.restored())) {
+            move(directory.restored(), directory.root().resolve("replaced/restored"));
+        }
         try (DirectoryStream<Path> groups =
                 Files.newDirectoryStream(directory.raft(), Files::isDirectory)) {
             for (Path group : groups) {
@@ -79,7 +82,7 @@ public final class GroupReplacement {
         }
     }
 
-    private void move(Path from, Path to) throws IOException {
+    void move(Path from, Path to) throws IOException {
         Files.createDirectories(to.resolveSibling("."));
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         Sync.force(to.resolveSibling("."));

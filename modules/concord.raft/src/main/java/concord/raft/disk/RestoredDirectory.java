@@ -1,11 +1,13 @@
 package concord.raft.disk;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.file.Sync;
 import concord.core.spi.Image;
 import concord.raft.form.ClusterId;
+import concord.raft.form.Json;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -33,6 +36,8 @@ public final class RestoredDirectory {
     private static final String UNFINISHED = "unfinished";
     private static final String UNUSED = "unused";
     private static final String UNUSED_ALONE = "unused-alone";
+
+    private static final String NOTE = "reunion";
 
     private RestoredDirectory() {}
 
@@ -74,16 +79,21 @@ public final class RestoredDirectory {
         try {
             FormatFile format = new FormatFile(root);
             format.put(STAGE, UNFINISHED);
+            Files.createDirectories(directory.raft());
+            if (peers.size() > 1) {
+                Files.createDirectory(directory.restored());
+            }
             SingleMemberGroup.write(directory.group(id), self, START, image);
             StoredMembership.replace(directory.group(id), peers, START);
-            GroupReplacement.forceTree(directory.raft());
+            GroupReplacement.forceTree(directory.group(id));
+            Sync.force(directory.raft());
             directory.join(id);
             directory.noteGroup(id);
             Sync.force(root.resolveSibling("."));
             format.put(STAGE, peers.size() == 1 ? UNUSED_ALONE : UNUSED);
         } catch (IOException | RuntimeException e) {
             // The state goes first, while the lock and the stage still keep a member from it.
-            DataDirectory.deleteTree(directory.raft());
+            DataDirectory.deleteTree(directory.group(id));
             for (Path rest : content(root)) {
                 DataDirectory.deleteTree(rest);
             }
@@ -92,7 +102,8 @@ public final class RestoredDirectory {
     }
 
     /// Members that were restored from different files, or with different members, get different
-    /// ids and so never take their states for the same.
+    /// ids and so never take their states for the same. It serves only until they have agreed on a
+    /// random one.
     private static ClusterId commonId(String cluster, Image image) throws IOException {
         MessageDigest digest = MD5FileUtil.newMD5();
         image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
@@ -145,11 +156,7 @@ public final class RestoredDirectory {
         }
         if (stage.startsWith(UNUSED)) {
             Path group = directory.group(directory.cluster().orElseThrow());
-            List<Peer> peers =
-                    StoredMembership.members(group).stream()
-                            .flatMap(it -> it.getAllPeers().stream())
-                            .flatMap(it -> Peer.of(it).stream())
-                            .toList();
+            List<Peer> peers = members(group);
             if (peers.size() == 1) {
                 StoredMembership.replace(
                         group, List.of(new Peer(node, peers.getFirst().address())), START);
@@ -159,5 +166,39 @@ public final class RestoredDirectory {
             format.require(DataDirectory.FORMAT, node, cluster);
             format.put(STAGE, "");
         }
+    }
+
+    /// The members that a group was restored with.
+    public static List<Peer> members(Path group) {
+        return StoredMembership.members(group).stream()
+                .flatMap(it -> it.getAllPeers().stream())
+                .flatMap(it -> Peer.of(it).stream())
+                .toList();
+    }
+
+    /// Whether the restored members have yet to agree on the id of their cluster.
+    public static boolean awaitsId(DataDirectory directory) {
+        return Files.isDirectory(directory.restored());
+    }
+
+    /// What this member has stored of that agreement.
+    public static Optional<JsonNode> note(DataDirectory directory) throws IOException {
+        return DataDirectory.read(
+                directory.root().resolve(NOTE),
+                it -> Json.read(it.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// Replaces the [#note] durably.
+    public static void keepNote(DataDirectory directory, JsonNode note) throws IOException {
+        DataDirectory.writeDurably(directory.root().resolve(NOTE), note.toString());
+    }
+
+    /// Moves the group to where Ratis finds it. After a crash, [#awaitsId] tells whether to repeat
+    /// this.
+    public static void install(DataDirectory directory, ClusterId id) throws IOException {
+        directory.join(id);
+        directory.noteGroup(id);
+        new GroupReplacement(directory)
+                .move(directory.restored(), directory.raft().resolve(id.toString()));
     }
 }

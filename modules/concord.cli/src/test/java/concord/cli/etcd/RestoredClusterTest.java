@@ -1,0 +1,159 @@
+package concord.cli.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.cli.Commands;
+import concord.core.ClusterSettings;
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.Value;
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Members that are restored separately, always with the same token.
+@Tag("long")
+class RestoredClusterTest {
+
+    @TempDir Path directory;
+
+    private final List<Integer> ports = FreePorts.find(3);
+    private final String members =
+            "m0@127.0.0.1:%s,m1@127.0.0.1:%s,m2@127.0.0.1:%s".formatted(ports.toArray());
+    private final List<Concord> opened = new CopyOnWriteArrayList<>();
+    private Commands concord;
+    private String file;
+
+    @BeforeEach
+    void open() {
+        concord = new Commands(directory, Settings.defaults());
+        file = save("saved");
+    }
+
+    @AfterEach
+    void close() {
+        opened.forEach(Concord::close);
+        concord.close();
+    }
+
+    @Test
+    void aLeftoverMemberNeitherJoinsNorUndoesTheNextRestore() {
+        List<Concord> first = start(restore(0), restore(1));
+        Concord leftover = start(restore(2)).getFirst();
+        leftover.store().put("key", Value.of("unwanted"));
+        first.forEach(Concord::close);
+
+        List<Concord> second = start(restore(0), restore(1));
+        assertNotEquals(leftover.cluster().identity(), second.getFirst().cluster().identity());
+        assertEquals(Value.of("saved"), value(second.getFirst()));
+        second.getFirst().store().put("key", Value.of("next"));
+        assertFalse(leftover.status().ready());
+
+        leftover.close();
+        assertEquals(Value.of("next"), value(start(restore(2)).getFirst()));
+        assertTrue(second.getFirst().cluster().compareStates().agree());
+    }
+
+    @Test
+    void aMemberThatIsRestoredAgainStaysOutOfTheRunningCluster() {
+        Settings founder = restore(0);
+        List<Concord> first = start(founder, restore(1));
+        Concord late = start(restore(2)).getFirst();
+
+        first.getFirst().close();
+        assertWaits(restore(0), "m1 is in a cluster that already had a member m0");
+        assertEquals(Value.of("saved"), value(start(founder).getFirst()));
+        late.close();
+        assertWaits(restore(2), "m0 is in a cluster that already had a member m2");
+    }
+
+    @Test
+    void aMemberFromAnotherFileStaysOutAndSaysWhy() {
+        List<Concord> two = start(restore(1), restore(2));
+        file = save("other");
+        assertWaits(restore(0), "m1 was not restored with the same file");
+        assertEquals(Value.of("saved"), value(two.getFirst()));
+    }
+
+    @Test
+    void aMemberWhoseOthersNeverStartCanBeRecovered() {
+        Settings alone = restore(0);
+        assertWaits(alone, "Waiting for 2 of the 3 restored members");
+        Concord.recover(alone, Set.of("m1", "m2"));
+        assertEquals(Value.of("saved"), value(start(alone).getFirst()));
+    }
+
+    private String save(String value) {
+        concord.member().store().put("key", Value.of(value));
+        return concord.member().backups().create(directory).name();
+    }
+
+    private Settings restore(int member) {
+        String data = UUID.randomUUID().toString();
+        String line =
+                "snapshot restore %s --data-dir %s --name m%s --initial-cluster-token t --initial-cluster %s"
+                        .formatted(file, data, member, members.replace("@", "=http://"));
+        concord.run(line.split(" ", -1)).ok();
+        return Settings.parse(
+                Map.of(
+                        "data.dir",
+                        directory.resolve(data).toString(),
+                        "node.id",
+                        "m" + member,
+                        "raft.port",
+                        "" + ports.get(member),
+                        "cluster.members",
+                        members,
+                        "cluster.open-timeout",
+                        "1m",
+                        "limits.operation-timeout",
+                        "30s"));
+    }
+
+    private List<Concord> start(Settings... all) {
+        List<CompletableFuture<Concord>> starting =
+                Stream.of(all)
+                        .map(it ->
+                                CompletableFuture.supplyAsync(
+                                        () -> Concord.open(it), Thread.ofPlatform()::start))
+                        .toList();
+        List<Concord> started = starting.stream().map(CompletableFuture::join).toList();
+        opened.addAll(started);
+        return started;
+    }
+
+    private static void assertWaits(Settings member, String reason) {
+        Settings impatient =
+                member.toBuilder().set(ClusterSettings.OPEN_TIMEOUT, Duration.ofSeconds(1)).build();
+        Await.until(
+                reason,
+                () ->
+                        assertThrows(
+                                        ConcordException.OpenFailed.class,
+                                        () -> Concord.open(impatient).close())
+                                .toString()
+                                .contains(reason));
+    }
+
+    private static Value value(Concord member) {
+        return member.store().get("key").orElseThrow().value();
+    }
+}
