@@ -40,6 +40,7 @@ struct control {
     int64_t clock_reads;
     /* After how many more renames among snapshots the process dies; 0 is never. */
     int32_t renames_left;
+    volatile int32_t syncs_hang;
 };
 
 /* A file of the data directory. Ranges are [from, to); an empty one has to <= from. */
@@ -177,6 +178,7 @@ static int synced(int fd, int (*sync)(int)) {
         }
     }
     pthread_mutex_unlock(&lock);
+    while (file && control->syncs_hang) usleep(10000);
     if (delay) {
         struct timespec time = {delay / 1000, delay % 1000 * 1000000L};
         nanosleep(&time, NULL);

@@ -1,6 +1,7 @@
 package concord.reliability;
 
 import concord.reliability.autopilot.Fleet;
+import concord.reliability.autopilot.Mishaps;
 import concord.reliability.autopilot.Round;
 import concord.reliability.autopilot.Trouble;
 import concord.reliability.check.FinalState;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -90,13 +92,14 @@ final class Life {
     /// @param next the size for the deployments of the next lap
     private List<Step> lap(int next) {
         List<Step> steps = new ArrayList<>();
-        for (Round round : List.of(Round.ROLLING, Round.SURGE, Round.BLUE_GREEN)) {
+        for (Round round : EnumSet.complementOf(EnumSet.of(Round.GROW, Round.SHRINK))) {
             steps.add(new Step(round, 0));
         }
         Collections.shuffle(steps, random);
         steps.add(new Step(Round.GROW, options.largest()));
         steps.add(new Step(Round.SHRINK, 1));
         steps.add(new Step(Round.SURGE, 0));
+        steps.add(new Step(Round.ABORTED_JOIN, 0));
         steps.add(new Step(Round.GROW, Math.min(next, options.largest())));
         steps.removeIf(it -> !options.rounds().contains(it.round));
         return steps;
@@ -110,12 +113,16 @@ final class Life {
                     case GROW -> size > from;
                     case SHRINK -> size < from;
                     case ROLLING -> from > 1;
-                    case SURGE, BLUE_GREEN -> true;
+                    case RETURN, HUNG_DISK -> from >= Fleet.VOTERS;
+                    case SURGE, BLUE_GREEN, HAND_BACK, ABORTED_JOIN -> true;
                 };
         if (!isPossible) {
             return; // --rounds has left out a step before it
         }
-        boolean isCalm = random.nextInt(100) < options.calmPercent() || plan.faults().isEmpty();
+        boolean isMishap = step.round.isMishap();
+        boolean isCalm =
+                !isMishap
+                        && (random.nextInt(100) < options.calmPercent() || plan.faults().isEmpty());
         report.event(
                 "round %d at %s: %s, %d to %d instances, %s"
                         .formatted(
@@ -128,11 +135,12 @@ final class Life {
         Trouble trouble =
                 new Trouble(world, fleet, report, List.copyOf(plan.faults()), random.split());
         Period period = new Period(fleet.targets(), plan, report, probe, rounds, random.split());
-        Runnable round = () -> step.round.run(fleet, size, isCalm);
-        faults = 0;
+        Mishaps mishaps = new Mishaps(world.network(), fleet, report, random.split());
+        Runnable round = () -> step.round.run(fleet, mishaps, size, isCalm);
+        faults = isMishap ? 1 : 0;
         period.run(
                         () -> {
-                            if (isCalm) {
+                            if (isCalm || isMishap) {
                                 round.run();
                             } else {
                                 faults = trouble.during(round);
@@ -140,7 +148,7 @@ final class Life {
                             fleet.awaitRest();
                             report.event("at rest");
                         },
-                        false)
+                        isMishap)
                 .ifPresent(states::add);
         world.failedAssertions().forEach(report::anomaly);
         judge(step.round, period.longestGap());

@@ -8,6 +8,7 @@ import concord.reliability.client.Targets;
 import concord.reliability.client.Waiting;
 import concord.reliability.fault.Journal;
 import concord.reliability.world.Machine;
+import concord.reliability.world.Setup;
 import concord.reliability.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Starts and stops instances as Kubernetes does, and never tells the cluster about it. Each
-/// instance has a new machine, which is removed when the process ends. Thread-safe.
+/// instance has a new machine, which is usually removed when the process ends. Thread-safe.
 public final class Fleet {
 
     /// Ends a run that cannot go on. The anomaly has been recorded.
@@ -53,6 +54,9 @@ public final class Fleet {
 
     /// Those of them that have been ready.
     private final List<Machine> ready = new CopyOnWriteArrayList<>();
+
+    /// Machines that outlive their process.
+    private final List<Machine> kept = new CopyOnWriteArrayList<>();
 
     private final Map<Machine, Long> signalledNanos = new ConcurrentHashMap<>();
     private final List<Machine> successors = new ArrayList<>();
@@ -107,14 +111,47 @@ public final class Fleet {
 
     private synchronized void launch(int count) {
         for (int i = 0; i < count; i++) {
-            Machine machine = world.add();
-            machine.start();
-            existing.add(machine);
-            staying.add(machine);
-            journal.event(machine.name() + " starts");
-            journal.memberChange("instances started");
-            Thread.ofPlatform().daemon().start(() -> attend(machine));
+            launchOne();
         }
+    }
+
+    /// Starts an instance with further options, and does not wait.
+    synchronized Machine launchOne(String... options) {
+        Machine machine = world.add();
+        Setup setup = machine.usual();
+        for (String option : options) {
+            setup = setup.with(option);
+        }
+        machine.restart(setup);
+        enlist(machine, " starts", "instances started");
+        return machine;
+    }
+
+    /// Sends SIGKILL or SIGTERM, and keeps the machine for [#restart].
+    synchronized void endWithDisk(Machine machine, boolean kills) {
+        kept.add(machine);
+        if (kills) {
+            staying.remove(machine);
+            journal.event("kill of " + machine.name());
+            kill(machine);
+        } else {
+            terminate(List.of(machine));
+        }
+    }
+
+    synchronized void restart(Machine machine) {
+        kept.remove(machine);
+        signalledNanos.remove(machine);
+        machine.start();
+        enlist(machine, " returns with its disk", "instances returned");
+    }
+
+    private void enlist(Machine machine, String event, String change) {
+        existing.add(machine);
+        staying.add(machine);
+        journal.event(machine.name() + event);
+        journal.memberChange(change);
+        Thread.ofPlatform().daemon().start(() -> attend(machine));
     }
 
     /// Follows an instance from its start to its end.
@@ -137,14 +174,14 @@ public final class Fleet {
         if (signalled != null && code != KILLED) {
             stopped(machine, code, Duration.ofNanos(end - signalled));
         }
-        world.remove(machine);
+        if (!kept.contains(machine)) {
+            world.remove(machine);
+        }
         existing.remove(machine);
     }
 
-    /// The agent answers before the etcd port does. The banner follows the last port.
     private boolean isReady(Machine machine) {
-        return probe.status(machine).path("ready").asBoolean()
-                && machine.output().stream().anyMatch(line -> line.contains("  listens  "));
+        return probe.status(machine).path("ready").asBoolean();
     }
 
     private synchronized void stopped(Machine machine, int code, Duration took) {
@@ -184,11 +221,15 @@ public final class Fleet {
         if (!areAllReady() || staying.size() - count < floor) {
             return false;
         }
-        List<Machine> oldest = List.copyOf(staying).subList(0, count);
-        staying.removeAll(oldest);
-        ready.removeAll(oldest);
-        journal.event("SIGTERM to " + names(oldest));
-        for (Machine machine : oldest) {
+        terminate(List.copyOf(staying).subList(0, count));
+        return true;
+    }
+
+    synchronized void terminate(List<Machine> machines) {
+        staying.removeAll(machines);
+        ready.removeAll(machines);
+        journal.event("SIGTERM to " + names(machines));
+        for (Machine machine : machines) {
             signalledNanos.put(machine, System.nanoTime());
             machine.terminate();
             var _ =
@@ -196,7 +237,6 @@ public final class Fleet {
                             .orTimeout(GRACE.toSeconds(), TimeUnit.SECONDS)
                             .exceptionally(_ -> overdue(machine));
         }
-        return true;
     }
 
     private int overdue(Machine machine) {
@@ -252,9 +292,11 @@ public final class Fleet {
 
     /// The leader's view of the members, if there is a leader.
     Optional<Members> members() {
-        return ready.stream()
-                .reduce((_, newer) -> newer)
-                .flatMap(probe::roles)
+        return ready.stream().reduce((_, newer) -> newer).flatMap(this::members);
+    }
+
+    Optional<Members> members(Machine through) {
+        return probe.roles(through)
                 .map(roles ->
                         new Members(
                                 roles.entrySet().stream()
@@ -271,7 +313,7 @@ public final class Fleet {
                         areAllReady()
                                 && haveAllExited()
                                 && members().filter(it -> it.areExactly(staying)).isPresent()
-                                && ready.stream().allMatch(probe::serves),
+                                && ready.stream().allMatch(it -> probe.serves(it) && isReady(it)),
                 "the cluster does not come to rest");
     }
 
@@ -280,22 +322,28 @@ public final class Fleet {
     /// @throws Stuck if it does not come true, or another wait has failed
     void require(BooleanSupplier condition, String otherwise) {
         if (!Waiting.until(() -> isStuck || condition.getAsBoolean(), PATIENCE) && !isStuck) {
-            isStuck = true;
-            journal.anomaly(
-                    existing.stream()
-                            .map(this::describe)
-                            .collect(joining("\n", otherwise + ": " + members() + "\n", "")));
+            throw fail(otherwise);
         }
         if (isStuck) {
             throw new Stuck();
         }
     }
 
+    /// Records an anomaly with the status of every instance, and ends all waits.
+    Stuck fail(String what) {
+        isStuck = true;
+        journal.anomaly(
+                existing.stream()
+                        .map(this::describe)
+                        .collect(joining("\n", what + ": " + members() + "\n", "")));
+        return new Stuck();
+    }
+
     private String describe(Machine machine) {
         return "    "
                 + machine.name()
                 + " "
-                + (ready.contains(machine) ? probe.status(machine) : machine.lastLines());
+                + (probe.isOpen(machine) ? probe.status(machine) : machine.lastLines());
     }
 
     static String names(List<Machine> machines) {

@@ -21,6 +21,10 @@ record Members(Map<String, String> roles) {
         return roles.values().stream().filter(role -> !role.equals(LEARNER)).count();
     }
 
+    boolean votes(Machine machine) {
+        return has(machine) && !role(machine).equals(LEARNER);
+    }
+
     boolean has(Machine machine) {
         return roles.containsKey(machine.name());
     }

@@ -15,16 +15,29 @@ public enum Round {
     /// Starts more.
     GROW,
     /// Stops the oldest at once.
-    SHRINK;
+    SHRINK,
+    /// Ends an instance, and starts it with its disk after it was dropped.
+    RETURN,
+    /// Goes down to one voter, which hands over to a successor and then returns with its disk.
+    HAND_BACK,
+    /// Stops new instances at several moments of their join.
+    ABORTED_JOIN,
+    /// Blocks the syncs of the leader, and those of a follower.
+    HUNG_DISK;
 
     /// Lets the next fault get ready, so that it can begin together with a step.
     private static final Duration BREATH = Duration.ofMillis(600);
+
+    /// Whether it is one of the [Mishaps], which no other fault accompanies.
+    public boolean isMishap() {
+        return compareTo(RETURN) >= 0;
+    }
 
     /// Carries out the round.
     ///
     /// @param size the number of instances afterwards
     /// @param isCalm whether it has no faults
-    public void run(Fleet fleet, int size, boolean isCalm) {
+    public void run(Fleet fleet, Mishaps mishaps, int size, boolean isCalm) {
         Waiting.pass(BREATH);
         switch (this) {
             case ROLLING -> {
@@ -45,6 +58,10 @@ public enum Round {
                 fleet.start(size);
                 fleet.stop(size);
             }
+            case RETURN -> mishaps.dropAndReturn();
+            case HAND_BACK -> mishaps.handBack();
+            case ABORTED_JOIN -> mishaps.abortJoins();
+            case HUNG_DISK -> mishaps.hangDisks();
             case GROW -> fleet.start(size - fleet.size());
             case SHRINK -> {
                 if (!isCalm) { // a fault can accompany only this part

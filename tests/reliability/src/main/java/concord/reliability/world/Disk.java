@@ -23,6 +23,7 @@ final class Disk {
     private static final long SYNCS = 24;
     private static final long CLOCK_READS = 40;
     private static final long RENAMES_LEFT = 48;
+    private static final long SYNCS_HANG = 52;
 
     private static final long TABLE = 4096;
     private static final int FILES = 4096;
@@ -65,6 +66,10 @@ final class Disk {
 
     void syncDelayMillis(int millis) {
         page.set(INT, SYNC_DELAY, millis);
+    }
+
+    void syncsHang(boolean hang) {
+        page.set(INT, SYNCS_HANG, hang ? 1 : 0);
     }
 
     void syncsFail(boolean fail) {

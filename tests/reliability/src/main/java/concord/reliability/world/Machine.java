@@ -278,6 +278,11 @@ public final class Machine {
         disk.syncDelayMillis(millis);
     }
 
+    /// Blocks all syncs, or lets them go on.
+    public void hangDisk(boolean hangs) {
+        disk.syncsHang(hangs);
+    }
+
     /// Makes every sync, or every write, fail. The member may end then.
     public synchronized void failingDisk(boolean syncs, boolean writes) {
         mayEnd |= syncs || writes;

@@ -122,10 +122,10 @@ public final class Network {
         return List.of("nsenter", "--net=/run/netns/" + namespace(member));
     }
 
-    private static void inside(int member, String... command) {
+    private static String inside(int member, String... command) {
         List<String> all = new ArrayList<>(enter(member));
         all.addAll(List.of(command));
-        Tools.run(all.toArray(String[]::new));
+        return Tools.run(all.toArray(String[]::new));
     }
 
     /// Drops all traffic from one member to another.
@@ -143,6 +143,24 @@ public final class Network {
         String rule = "iptables -w " + (isCut ? "-A " : "-D ");
         inside(member, (rule + "INPUT -i eth0 ! -s " + HARNESS + " -j DROP").split(" ", -1));
         inside(member, (rule + "OUTPUT -o eth0 ! -d " + HARNESS + " -j DROP").split(" ", -1));
+    }
+
+    /// Lets so many more bytes from its peers reach a member, and then none until [#release].
+    public void holdAfter(int member, int bytes) {
+        release(member);
+        String rule = "iptables -w -A INPUT -i eth0 ! -s " + HARNESS;
+        inside(member, (rule + " -m quota --quota " + bytes + " -j ACCEPT").split(" ", -1));
+        inside(member, (rule + " -j DROP").split(" ", -1));
+    }
+
+    /// Whether the bytes of [#holdAfter] are used up.
+    public boolean isHeld(int member) {
+        return !inside(member, "iptables", "-w", "-nvxL", "INPUT", "2").strip().startsWith("0 ");
+    }
+
+    /// Lets all traffic reach a member.
+    public void release(int member) {
+        inside(member, "iptables", "-w", "-F", "INPUT");
     }
 
     private static String range(int member) {

@@ -65,8 +65,9 @@ final class Tools {
 
     /// Runs a command to completion.
     ///
+    /// @return its output
     /// @throws IllegalStateException with the command's output, if it fails
-    static void run(String... command) {
+    static String run(String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
             String said =
@@ -75,6 +76,7 @@ final class Tools {
                 throw new IllegalStateException(
                         String.join(" ", List.of(command)) + " failed: " + said.strip());
             }
+            return said;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
