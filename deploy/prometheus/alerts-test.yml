@@ -27,6 +27,24 @@ tests:
       - eval_time: 3m
         alertname: ConcordNoLeader
 
+  - name: a member with wrong data exits before it is scraped again
+    interval: 1m
+    input_series:
+      - series: 'concord_state_mismatches_total{job="concord", instance="n1"}'
+        values: "0x5 stale"
+      - series: 'concord_state_mismatches_total{job="concord", instance="n2"}'
+        values: "0x5 1x30"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ConcordStatesDiffer
+      - eval_time: 30m
+        alertname: ConcordStatesDiffer
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Members have different data"
+              description: "The log of each member names those that differ from the majority. They stay stopped until you rebuild them."
+
   - name: nobody leads
     interval: 15s
     input_series:

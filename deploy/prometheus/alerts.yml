@@ -49,6 +49,15 @@ groups:
           summary: "{{ $labels.instance }} is running but not ready"
           description: "Its status and its log say why."
 
+      # The member that differs exits, so the others tell.
+      - alert: ConcordStatesDiffer
+        expr: max(increase(concord_state_mismatches_total{job="concord"}[1h])) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Members have different data"
+          description: "The log of each member names those that differ from the majority. They stay stopped until you rebuild them."
+
       - alert: ConcordFollowerLags
         expr: concord_raft_follower_lag_entries{job="concord"} > 10000
         for: 2m

@@ -341,14 +341,18 @@ public final class Concord implements AutoCloseable {
     }
 
     /// Starts the installed servers, such as `concord.web`, with this member's settings. They stop
-    /// when the member is closed.
+    /// when the member is closed. It is not ready until all of them listen.
     ///
     /// @return the addresses that they listen on
     /// @throws ConcordException.OpenFailed if no server is installed or one cannot listen
     public List<String> serve() {
         lifecycle.lock();
         try {
+            if (endpoints.isEmpty()) {
+                observers.lacksPort(true);
+            }
             EndpointProvider.linked().forEach(this::start);
+            observers.lacksPort(false);
             if (endpoints.isEmpty()) {
                 throw new ConcordException.OpenFailed(
                         "no server is linked: add the module concord.web, and leave http.enabled on");

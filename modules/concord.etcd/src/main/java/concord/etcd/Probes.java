@@ -27,7 +27,7 @@ record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
                         .put("etcdcluster", CLUSTER_VERSION)
                         .put("storage", CLUSTER_VERSION);
         Check local = new Check("serializable_read", () -> problem(Consistency.EVENTUAL));
-        Check agreed = new Check("linearizable_read", () -> problem(Consistency.STRONG));
+        Check agreed = new Check("linearizable_read", () -> unready(false));
         Check intact = new Check("data_corruption", local.problem()); // a diverged member stops
         Check voter = new Check("non_learner", this::learner);
         return Stream.of(
@@ -48,7 +48,7 @@ record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
         Optional<String> problem =
                 !isLocal && !excludes(exchange, "NOSPACE") && alarm.isRaised()
                         ? Optional.of("ALARM NOSPACE")
-                        : problem(isLocal ? Consistency.EVENTUAL : Consistency.STRONG);
+                        : isLocal ? problem(Consistency.EVENTUAL) : unready(true);
         var body =
                 MessageJson.object()
                         .put("health", String.valueOf(problem.isEmpty()))
@@ -88,13 +88,22 @@ record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
                 : Optional.empty();
     }
 
+    /// The reason that the member is not ready, or that a strong read fails.
+    private Optional<String> unready(boolean mayBeFull) {
+        if (!node.hasLeader()) {
+            return Optional.of("RAFT NO LEADER");
+        }
+        return node.concord()
+                .status()
+                .problem()
+                .filter(it -> !(mayBeFull && EtcdError.isFull(it)))
+                .or(() -> problem(Consistency.STRONG));
+    }
+
     /// The reason that a read at this level fails, if it does.
     private Optional<String> problem(Consistency level) {
         try {
             if (level == Consistency.STRONG) {
-                if (!node.hasLeader()) {
-                    return Optional.of("RAFT NO LEADER");
-                }
                 announcer.await();
             }
             node.revision(level);

@@ -6,9 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Settings;
 import concord.core.Value;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// What probes, runbooks and installers see.
@@ -63,6 +70,38 @@ class OperatorsTest {
             JsonNode status = etcd.call("maintenance/status", "");
             assertEquals(1 << 20, status.path("dbSizeQuota").asInt());
             assertEquals(1 << 20, status.path("dbSize").asInt(), 5000);
+        }
+    }
+
+    @Test
+    void aMemberThatReadsButIsNotReadyIsOnlyAlive() {
+        try (var etcd = new Served(Map.of())) {
+            etcd.problem = Optional.of("a thread has died");
+            for (String path : List.of("/readyz", "/health", "/health?exclude=NOSPACE")) {
+                assertTrue(etcd.get(path).matches("(?s)503 .*a thread has died.*"), path);
+            }
+            assertTrue(etcd.get("/livez").startsWith("200"));
+            assertTrue(etcd.get("/health?serializable=true").startsWith("200"));
+
+            etcd.problem = Optional.of("less than limits.disk-reserve is free");
+            assertTrue(etcd.get("/readyz").startsWith("503"));
+            assertTrue(etcd.get("/health?exclude=NOSPACE").startsWith("200"));
+        }
+    }
+
+    @Test
+    void anEmbeddedMemberIsNotReadyWhileAPortDoesNotListen() throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Concord member =
+                        Concord.inMemory(
+                                Settings.parse(
+                                        Map.of(
+                                                "http.port",
+                                                "0",
+                                                "etcd.port",
+                                                String.valueOf(taken.getLocalPort()))))) {
+            assertThrows(ConcordException.OpenFailed.class, member::serve);
+            assertFalse(member.status().ready());
         }
     }
 

@@ -44,6 +44,7 @@ final class Served implements AutoCloseable {
     /// The administrative operations that observers saw: kind, subject, caller and result.
     final Queue<String> observed = new ConcurrentLinkedQueue<>();
 
+    volatile Optional<String> problem = Optional.empty();
     String token = "";
     String tokenHeader = "Authorization";
     private final HttpClient http =
@@ -62,6 +63,11 @@ final class Served implements AutoCloseable {
     }
 
     private final class Recorder implements Observer, OperationObserver {
+        @Override
+        public Optional<String> problem() {
+            return problem;
+        }
+
         @Override
         public void on(Event event) {}
 

@@ -62,7 +62,7 @@ public final class Foreground {
             Server.Started started = server.start(settings);
             banner(started.settings(), file, started.addresses(), hints);
             if (!notifySocket.isEmpty()) {
-                Systemd.ready(notifySocket);
+                Systemd.follow(notifySocket, () -> started.status().get().problem());
             }
             reason = server.awaitFailure();
         } catch (ConcordException e) {

@@ -2,14 +2,17 @@ package concord.cli.server;
 
 import concord.core.Concord;
 import concord.core.Settings;
+import concord.core.Status;
 import concord.core.spi.EndpointProvider;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Supplier;
 
 /// A member and its endpoints, opened in order and closed in reverse order.
 ///
@@ -28,7 +31,7 @@ public final class Server {
     ///
     /// @param settings with the name and address that the member has chosen
     /// @param addresses the listen addresses
-    public record Started(Settings settings, List<String> addresses) {}
+    public record Started(Settings settings, List<String> addresses, Supplier<Status> status) {}
 
     private record Part(String name, AutoCloseable opened) {}
 
@@ -37,6 +40,7 @@ public final class Server {
     private final List<EndpointProvider> endpoints;
     private final ConcurrentLinkedDeque<Part> parts = new ConcurrentLinkedDeque<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private volatile Optional<String> problem = Optional.of("not all ports listen yet");
 
     /// A server that is not started.
     public Server(Opener opener, List<EndpointProvider> endpoints) {
@@ -48,7 +52,7 @@ public final class Server {
     ///
     /// @throws concord.core.ConcordException.OpenFailed if a part cannot start
     public Started start(Settings given) {
-        Concord concord = opener.open(given, List.of(this::hear));
+        Concord concord = opener.open(given, List.of(new Attendant()));
         parts.push(new Part("closing the store", concord));
         Settings settings = concord.settings();
         List<String> addresses = new ArrayList<>();
@@ -60,13 +64,22 @@ public final class Server {
             parts.push(new Part("answering on " + endpoint.address(), endpoint));
             addresses.add(endpoint.address());
         }
+        problem = Optional.empty();
         WarmUp.start(concord, endpoints);
-        return new Started(settings, addresses);
+        return new Started(settings, addresses, concord::status);
     }
 
-    private void hear(Event event) {
-        if (event instanceof Event.Failed(var node, var reason, _)) {
-            failure.complete("member " + node + " has stopped by itself: " + reason);
+    private final class Attendant implements Observer {
+        @Override
+        public void on(Event event) {
+            if (event instanceof Event.Failed(var node, var reason, _)) {
+                failure.complete("member " + node + " has stopped by itself: " + reason);
+            }
+        }
+
+        @Override
+        public Optional<String> problem() {
+            return problem;
         }
     }
 
@@ -82,6 +95,7 @@ public final class Server {
     /// @param limit how long that may take
     /// @return the steps that failed or did not finish
     public List<String> stop(Duration limit) {
+        problem = Optional.of("this member is stopping");
         List<String> broken = new ArrayList<>();
         Thread closing =
                 Thread.ofPlatform().daemon().name("concord-close").start(() -> closeAll(broken));

@@ -14,6 +14,10 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Reports readiness to a unit of `Type=notify`, such as etcd's; see sd_notify(3).
 ///
@@ -23,19 +27,41 @@ final class Systemd {
 
     private static final int AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
+    private static final String READY = "READY=1";
+    private static final long PAUSE_NANOS = 100_000_000;
 
     private Systemd() {}
 
-    /// Sends `READY=1`, or logs why it could not.
+    /// Reports readiness in the background, as soon as the member has no problem.
     ///
     /// @param path the value of `NOTIFY_SOCKET`; a leading `@` means the abstract namespace
-    static void ready(String path) {
+    static void follow(String path, Supplier<Optional<String>> problem) {
+        Thread.ofPlatform()
+                .daemon()
+                .name("concord-notify")
+                .start(() -> report(problem, message -> send(path, message)));
+    }
+
+    /// Extends the unit's timeout meanwhile: a member without a majority or disk space must stay
+    /// up, so that it can get them back.
+    ///
+    /// @param sent sends a message, and returns false if it cannot
+    static void report(Supplier<Optional<String>> problem, Predicate<String> sent) {
+        String message;
+        do {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            message = problem.get().isPresent() ? "EXTEND_TIMEOUT_USEC=60000000" : READY;
+        } while (sent.test(message) && !message.equals(READY));
+    }
+
+    private static boolean send(String path, String message) {
         try (Arena arena = Arena.ofConfined()) {
             byte[] name = path.replaceFirst("^@", "\0").getBytes(UTF_8);
             MemorySegment address = arena.allocate((long) Short.BYTES + name.length, Short.BYTES);
             address.set(JAVA_SHORT, 0, (short) AF_UNIX);
             address.asSlice(Short.BYTES).copyFrom(MemorySegment.ofArray(name));
-            send(arena.allocateFrom(JAVA_BYTE, "READY=1".getBytes(UTF_8)), address);
+            send(arena.allocateFrom(JAVA_BYTE, message.getBytes(UTF_8)), address);
+            return true;
         } catch (Throwable e) {
             System.getLogger("concord")
                     .log(
@@ -44,6 +70,7 @@ final class Systemd {
                                     + " systemd will stop the server.",
                             path,
                             e);
+            return false;
         }
     }
 

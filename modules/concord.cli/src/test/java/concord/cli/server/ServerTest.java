@@ -11,6 +11,7 @@ import concord.core.Settings;
 import concord.core.spi.EndpointProvider;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
+import concord.core.spi.Surroundings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,12 +25,14 @@ class ServerTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private final List<String> happened = Collections.synchronizedList(new ArrayList<>());
+    private final List<Concord> members = new ArrayList<>();
     private final List<Observer> observers = new ArrayList<>();
 
     private Concord open(Settings settings, List<Observer> observers) {
         this.observers.addAll(observers);
         happened.add("store opened");
-        return Concord.inMemory(settings);
+        members.add(Concord.inMemory(settings, observers, Surroundings.REAL));
+        return members.getLast();
     }
 
     private Server server(EndpointProvider... endpoints) {
@@ -91,6 +94,19 @@ class ServerTest {
                         "two closed with the store leader",
                         "one closed with the store leader"),
                 happened);
+    }
+
+    @Test
+    void theMemberIsReadyOnlyWhileAllEndpointsListen() {
+        List<Boolean> ready = new ArrayList<>();
+        Runnable look = () -> ready.add(members.getFirst().status().ready());
+        Server server = server(endpoint("one"), new Scripted("two", look, look));
+
+        server.start(Settings.defaults());
+        look.run();
+        server.stop(LONG);
+
+        assertEquals(List.of(false, true, false), ready);
     }
 
     @Test

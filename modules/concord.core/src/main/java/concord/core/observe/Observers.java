@@ -26,6 +26,7 @@ public final class Observers implements Observer {
     private final RequestObserver requests;
     private final List<OperatorPage> pages;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private volatile boolean lacksPort;
 
     /// @param all the observers, in the order in which they are called
     public Observers(List<Observer> all) {
@@ -111,7 +112,15 @@ public final class Observers implements Observer {
 
     @Override
     public Optional<String> problem() {
-        return all.stream().flatMap(observer -> observer.problem().stream()).findFirst();
+        return all.stream()
+                .flatMap(observer -> observer.problem().stream())
+                .findFirst()
+                .or(() -> lacksPort ? Optional.of("not all ports listen yet") : Optional.empty());
+    }
+
+    /// Makes the member not ready while its servers start.
+    public void lacksPort(boolean lacks) {
+        lacksPort = lacks;
     }
 
     @Override

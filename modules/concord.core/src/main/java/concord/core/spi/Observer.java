@@ -43,8 +43,8 @@ public interface Observer extends AutoCloseable {
         return Optional.empty();
     }
 
-    /// Returns why the observer has failed for good, if the member cannot serve without it. The
-    /// member is then not ready.
+    /// Returns why the member cannot serve, such as a failure of this observer. The member is then
+    /// not ready.
     default Optional<String> problem() {
         return Optional.empty();
     }

@@ -41,6 +41,7 @@ final class EventMetrics {
     private final Histogram backup = Histogram.ofNanos();
     private final AtomicReference<Written> backedUp = new AtomicReference<>(new Written(0, 0, 0));
     private final LongAdder backupFailures = new LongAdder();
+    private final LongAdder mismatches = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
     private final AtomicReference<Leader> leader = new AtomicReference<>(new Leader("", 0));
     private volatile boolean diskFull;
@@ -89,6 +90,7 @@ final class EventMetrics {
                     leaderChanges.increment();
                 }
             }
+            case Event.Diverged diverged -> mismatches.increment();
             case Event.DiskFull full -> diskFull = true;
             case Event.DiskFreed diskFreed -> diskFull = false;
             default -> {
@@ -169,6 +171,11 @@ final class EventMetrics {
                                 "concord_raft_leader_changes_total",
                                 "Leader changes seen by this member.")
                         .add(leaderChanges.sum())
+                        .done(),
+                Family.counter(
+                                "concord_state_mismatches_total",
+                                "State checks that found members with different data.")
+                        .add(mismatches.sum())
                         .done(),
                 Family.gauge(
                                 "concord_disk_full",

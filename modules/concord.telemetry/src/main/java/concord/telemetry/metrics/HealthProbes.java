@@ -15,22 +15,26 @@ final class HealthProbes {
 
     static final Set<String> PATHS = Set.of("/health", "/livez", "/readyz");
 
-    private volatile @Nullable AccessFace member;
+    private volatile @Nullable Concord member;
 
     /// Until this is called, every probe fails.
     void serving(Concord concord) {
-        member = (AccessFace) concord.access();
+        member = concord;
     }
 
-    /// Whether a read succeeds: a local one for liveness, and otherwise one that needs a majority.
+    /// Liveness needs a local read. The others need a ready member, and a read through a majority.
     boolean passes(URI probe) {
-        AccessFace opened = member;
-        if (opened == null) {
+        Concord concord = member;
+        if (concord == null) {
             return false;
         }
         boolean local =
                 probe.getPath().equals("/livez")
                         || String.valueOf(probe.getQuery()).contains("serializable=true");
+        if (!local && concord.status().problem().filter(it -> !excludes(probe, it)).isPresent()) {
+            return false;
+        }
+        AccessFace opened = (AccessFace) concord.access();
         try {
             Consistency level = local ? Consistency.EVENTUAL : Consistency.STRONG;
             // Unlike a get, this request is neither counted nor audited.
@@ -40,5 +44,11 @@ final class HealthProbes {
         } catch (ConcordException e) {
             return false;
         }
+    }
+
+    private static boolean excludes(URI probe, String problem) {
+        return probe.getPath().equals("/health")
+                && String.valueOf(probe.getQuery()).contains("NOSPACE")
+                && problem.contains("limits.disk-reserve");
     }
 }

@@ -1,11 +1,13 @@
 package concord.telemetry.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperatorPage;
 import concord.core.spi.Surroundings;
@@ -62,6 +64,31 @@ class MetricsPageTest {
                 assertProbes(200, page);
             }
             assertProbes(503, page);
+        }
+    }
+
+    @Test
+    void aMemberThatReadsButIsNotReadyIsOnlyAlive() {
+        Observer full =
+                new Observer() {
+                    @Override
+                    public void on(Event event) {}
+
+                    @Override
+                    public Optional<String> problem() {
+                        return Optional.of("less than limits.disk-reserve is free");
+                    }
+                };
+        try (Concord concord = Concord.inMemory(SILENT, List.of(full), Surroundings.REAL)) {
+            HealthProbes probes = new HealthProbes();
+            probes.serving(concord);
+            for (String path : List.of("/readyz", "/health")) {
+                assertFalse(probes.passes(URI.create(path)), path);
+            }
+            for (String path :
+                    List.of("/livez", "/health?serializable=true", "/health?exclude=NOSPACE")) {
+                assertTrue(probes.passes(URI.create(path)), path);
+            }
         }
     }
 

@@ -28,7 +28,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -262,6 +264,9 @@ class MetricsTest {
         assertEquals(1, value("concord_disk_full"));
         metrics.on(new Event.DiskFreed(Path.of("d"), 9));
         assertEquals(0, value("concord_disk_full"));
+        assertEquals(0, value("concord_state_mismatches_total"));
+        metrics.on(new Event.Diverged("n1", 7, Map.of("n1", "a", "n2", "b"), Set.of()));
+        assertEquals(1, value("concord_state_mismatches_total"));
     }
 
     @Test
