@@ -113,8 +113,8 @@ final class Life {
                     case GROW -> size > from;
                     case SHRINK -> size < from;
                     case ROLLING -> from > 1;
-                    case RETURN, HUNG_DISK -> from >= Fleet.VOTERS;
-                    case SURGE, BLUE_GREEN, HAND_BACK, ABORTED_JOIN -> true;
+                    case RETURN, SOLE_VOTER, HUNG_DISK -> from >= Fleet.VOTERS;
+                    case SURGE, BLUE_GREEN, ABORTED_JOIN -> true;
                 };
         if (!isPossible) {
             return; // --rounds has left out a step before it

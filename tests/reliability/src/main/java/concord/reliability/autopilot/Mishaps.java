@@ -73,18 +73,19 @@ public final class Mishaps {
         fleet.stop(1);
     }
 
-    void handBack() {
+    void shrinkAndReturn() {
         int size = fleet.size();
         Machine sole = fleet.launchOne(RARE_SNAPSHOTS);
         fleet.stop(size);
         fleet.awaitRest();
         write(random.nextInt(5, 8));
-        fleet.launchOne(RARE_SNAPSHOTS);
-        fleet.awaitRest();
-        drop(sole, false);
+        for (int i = 0; i < size; i++) {
+            fleet.launchOne(RARE_SNAPSHOTS);
+            fleet.awaitRest();
+        }
+        drop(sole, true); // a clean stop would write a snapshot
         returnOverHeldLink(sole);
         fleet.awaitRest();
-        fleet.start(size - 1);
         fleet.stop(1);
     }
 

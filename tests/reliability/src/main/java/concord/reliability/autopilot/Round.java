@@ -18,8 +18,8 @@ public enum Round {
     SHRINK,
     /// Ends an instance, and starts it with its disk after it was dropped.
     RETURN,
-    /// Goes down to one voter, which hands over to a successor and then returns with its disk.
-    HAND_BACK,
+    /// Goes down to one voter and back. That voter is then dropped, and returns with its disk.
+    SOLE_VOTER,
     /// Stops new instances at several moments of their join.
     ABORTED_JOIN,
     /// Blocks the syncs of the leader, and those of a follower.
@@ -59,7 +59,7 @@ public enum Round {
                 fleet.stop(size);
             }
             case RETURN -> mishaps.dropAndReturn();
-            case HAND_BACK -> mishaps.handBack();
+            case SOLE_VOTER -> mishaps.shrinkAndReturn();
             case ABORTED_JOIN -> mishaps.abortJoins();
             case HUNG_DISK -> mishaps.hangDisks();
             case GROW -> fleet.start(size - fleet.size());
