@@ -20,6 +20,9 @@ import concord.raft.form.Consent;
 import concord.raft.form.Formation;
 import concord.raft.form.Introduction;
 import concord.raft.form.Waiting;
+import concord.raft.health.Fitness;
+import concord.raft.health.Progress;
+import concord.raft.health.Watchdog;
 import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterMaintenance;
 import concord.raft.members.ClusterView;
@@ -30,9 +33,11 @@ import concord.raft.members.Reception;
 import concord.raft.members.Removal;
 import concord.raft.members.RemovalDetector;
 import concord.raft.members.RemovalEvidence;
+import concord.raft.members.StalledLeader;
 import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
 import concord.raft.net.GrpcTransport;
+import concord.raft.net.SerializingInterceptor;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -51,7 +56,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -75,12 +82,15 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Discovery discovery;
     private final Links links;
     private final Followers followers = new Followers();
+    private final SerializingInterceptor serializing = new SerializingInterceptor();
+    private final String process = UUID.randomUUID().toString();
     private final Consent consent;
     private final Formation formation;
     private final Reunion reunion;
     private final Optional<ClusterId> known;
     private final RaftMember raft;
     private final LeadershipTransfer leadershipTransfer;
+    private final StalledLeader stalledLeader;
     private final Router router;
     private final ReadBarrier barrier;
     private final ClusterMaintenance maintenance;
@@ -90,6 +100,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final RemovalDetector removalDetector;
     private final Waiting waiting;
     private final Decisions decisions = new Decisions();
+    private volatile @Nullable Opening opening;
     private volatile @Nullable Autopilot autopilot;
     private volatile @Nullable Enrolment enrolment;
     private volatile @Nullable Reception reception;
@@ -113,6 +124,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         this.name = settings.get(Settings.CLUSTER_NAME);
         Duration silence = RatisConfiguration.electionTimeoutMax(settings);
+        if (hasAutopilot) {
+            GroupFiles.undoUnansweredJoin(directory);
+        }
         this.known = directory.cluster();
         if (known.isPresent()) {
             new GroupFiles(directory, known.get()).requireAll(); // before anything listens
@@ -144,7 +158,12 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         new PeerRequestHandler(this, self.id(), name, consent, followers, member));
         var parts =
                 new GrpcTransport.Parts(
-                        links, addresses, followers, new AppendReceiver(), hasAutopilot);
+                        links,
+                        addresses,
+                        followers,
+                        new AppendReceiver(),
+                        serializing,
+                        hasAutopilot);
         Transport transport =
                 Transport.grpc(
                         settings, directory.raft(), service, parts, surroundings.wire(), tls);
@@ -157,7 +176,6 @@ final class ClusterMode extends RatisMode implements ClusterView {
             throw e;
         }
         this.formation = new Formation(self, rules, waiting, discovery, links, consent);
-        this.leadershipTransfer = new LeadershipTransfer(self.id(), raft, followers, silence);
         this.router = new Router(raft::submit, member.committer(), links, this, member.common());
         this.barrier =
                 new ReadBarrier(
@@ -175,6 +193,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         silence,
                         settings.get(RaftSettings.CHECK_INTERVAL),
                         this::checkStates);
+        this.leadershipTransfer =
+                new LeadershipTransfer(self.id(), raft, followers, maintenance, silence);
+        this.stalledLeader = new StalledLeader(this, links, leadershipTransfer, member.watchdog());
         this.announcer =
                 new AddressAnnouncer(
                         this, self, network.addressSetting(), addresses, discovery, links, silence);
@@ -205,8 +226,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
     public void start() throws IOException {
         if (known.isPresent()) {
             new PartialLog(directory, known.get(), self.id(), entryMaxBytes).discard();
-            StoredMembership.members(directory.group(known.get())).ifPresent(this::noteApplied);
+            Optional<RaftConfiguration> stored =
+                    StoredMembership.members(directory.group(known.get()));
+            stored.ifPresent(this::noteApplied);
             identify(known.get());
+            stored.map(Lineup::of).ifPresent(announcer::requireOnlyProcess);
         }
         try {
             raft.start();
@@ -249,13 +273,14 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         leadershipTransfer,
                         member.check(),
                         member.common(),
+                        member.heldBytes(),
                         member.observer(),
                         hasAutopilot);
         if (hasAutopilot) {
             Autopilot pilot =
                     new Autopilot(settings, this, membership, leadershipTransfer, maintenance);
             Duration silence = RatisConfiguration.electionTimeoutMax(settings);
-            enrolment = new Enrolment(self, this, pilot, links, discovery, silence);
+            enrolment = new Enrolment(self, name, this, pilot, links, discovery, silence);
             autopilot = pilot;
         }
         var desk =
@@ -285,6 +310,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void awaitReady(Supplier<@Nullable String> stopped) {
         Opening opening = new Opening(self, this, barrier, maintenance, announcer);
+        this.opening = opening;
         boolean isJoining = hasAutopilot && consent.founders(idText).isEmpty() && !isMember();
         boolean isServed =
                 isJoining
@@ -293,6 +319,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         if (isServed) {
             learnCapabilities();
         }
+        opening.end();
     }
 
     private Optional<String> refusal() {
@@ -311,9 +338,38 @@ final class ClusterMode extends RatisMode implements ClusterView {
         router.watch();
         maintenance.tick();
         announcer.tick();
+        Optional.ofNullable(opening).ifPresent(Opening::tick);
         Optional.ofNullable(reception).ifPresent(Reception::tick);
         autopilot().ifPresent(Autopilot::tick);
         Optional.ofNullable(enrolment).ifPresent(Enrolment::tick);
+    }
+
+    @Override
+    public void watchProgress() {
+        long committed = committedIndex();
+        long atLeader =
+                otherLeader().map(it -> maintenance.fitness(it.id()).committed()).orElse(committed);
+        long applied = member.logMachine().getLastAppliedTermIndex().getIndex();
+        member.watchdog()
+                .tick(
+                        Map.of(
+                                Watchdog.Step.SYNC,
+                                        Progress.towards(lastLogIndex(), raft.syncedIndex()),
+                                Watchdog.Step.STORE, serializing.progress(),
+                                Watchdog.Step.APPLY, Progress.towards(committed, applied),
+                                Watchdog.Step.RECEIVE, Progress.towards(atLeader, committed)));
+        stalledLeader.tick();
+    }
+
+    private Fitness fitness() {
+        Watchdog watchdog = member.watchdog();
+        return new Fitness(
+                process,
+                Optional.ofNullable(opening).filter(Opening::canServe).isEmpty(),
+                watchdog.problem().or(member.disk()::problem).orElse(""),
+                watchdog.isStalled(),
+                watchdog.latencyMillis(),
+                committedIndex());
     }
 
     Optional<Autopilot> autopilot() {
@@ -322,7 +378,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     /// Adds what depends on this member's settings and its leader.
     Introduction described(Introduction plain) {
-        Introduction own = plain.with(member.common().own());
+        Introduction own = plain.with(member.common().own(), fitness());
         return hasAutopilot ? own.withAutopilot(noLeaderReason().orElse("")) : own;
     }
 
@@ -377,8 +433,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
         Optional<Peer> leader = heardLeader();
         return leader.isEmpty()
                 ? Optional.of(
-                        refusal()
+                        member.watchdog()
+                                .problem()
                                 .or(announcer::problem)
+                                .or(this::refusal)
                                 .or(this::lostMajority)
                                 .map(why -> NO_LEADER + ": " + why)
                                 .orElse(NO_LEADER))
@@ -403,7 +461,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
     public Optional<Quorum> quorum() {
         return Optional.of(
                 roster().quorum(
-                                other -> maintenance.silence(other).isPresent(),
+                                each ->
+                                        each.equals(self.id())
+                                                ? member.watchdog().isStalled()
+                                                : maintenance.isMissing(each),
                                 hasAutopilot,
                                 decisions.latest()));
     }
@@ -478,11 +539,15 @@ final class ClusterMode extends RatisMode implements ClusterView {
         }
     }
 
+    @Override
+    public Optional<Throwable> failure() {
+        return announcer.duplicate().or(this::removalOrFailure);
+    }
+
     /// Ratis closes a member that it knows was removed. A member that merely stops hearing from its
     /// leader has to detect its removal itself. With the autopilot, only the leader can tell a
     /// removed member from one that may return.
-    @Override
-    public Optional<Throwable> failure() {
+    private Optional<Throwable> removalOrFailure() {
         Enrolment own = enrolment;
         if (own != null) {
             return own.isRemoved() ? Optional.of(removal.failure(name)) : raft.failure();
@@ -513,7 +578,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         boolean isMember = isExpected && told.cluster().equals(ours);
         // A majority can elect a leader before the last founder has entered the cluster.
         if (isMember || (isExpected && told.agreed().equals(ours))) {
-            member.common().heard(from.id(), told.capabilities());
+            member.common().heard(told);
         }
         return isMember;
     }

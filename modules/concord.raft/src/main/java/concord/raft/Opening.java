@@ -12,6 +12,7 @@ import concord.raft.server.Lineup;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -39,6 +40,8 @@ final class Opening {
     private final AddressAnnouncer announcer;
     private final long begunNanos = System.nanoTime();
     private @Nullable CompletableFuture<Void> caughtUp;
+    private boolean hasEnded;
+    private volatile boolean canServe;
 
     Opening(
             Peer self,
@@ -62,6 +65,9 @@ final class Opening {
             if (isServed()) {
                 return true;
             }
+        }
+        if (stopped.get() != null) {
+            return false;
         }
         announcer
                 .refusal()
@@ -102,8 +108,11 @@ final class Opening {
 
     private String progress() {
         return view.raft().term() > 0
-                ? "this member is catching up."
-                : "no leader has contacted " + self + " yet.";
+                ? "this member is catching up. If the cluster is gone for good, see concord cluster recover,"
+                        + " or empty data.dir and restart this member."
+                : "no leader has contacted "
+                        + self
+                        + " yet. If the cluster is gone for good, restart this member.";
     }
 
     private boolean awaitsVote() {
@@ -113,17 +122,42 @@ final class Opening {
                 .isPresent();
     }
 
-    /// Waits briefly.
-    private boolean isServed() {
+    /// Records that the member has opened, with or without a leader.
+    synchronized void end() {
+        hasEnded = true;
+        tick();
+    }
+
+    /// Goes on catching up after an opening without a leader. Called periodically.
+    synchronized void tick() {
+        if (hasEnded && !canServe) {
+            canServe = catchUp().state() == Future.State.SUCCESS;
+        }
+    }
+
+    /// Whether the member has applied the log, and waits for nothing but its vote.
+    boolean canServe() {
+        return canServe;
+    }
+
+    private CompletableFuture<Void> catchUp() {
         if (caughtUp == null || caughtUp.isCompletedExceptionally()) {
             caughtUp = barrier.pass(Consistency.LEADER);
         }
+        return caughtUp;
+    }
+
+    /// Waits briefly.
+    private boolean isServed() {
         try {
-            caughtUp.get(50, TimeUnit.MILLISECONDS);
+            catchUp().get(50, TimeUnit.MILLISECONDS);
             // This member may be elected at any moment, and then needs the log time.
             view.otherLeader().map(maintenance::askClock).ifPresent(CompletableFuture::join);
-            if (announcer.isKnown() && view.isMember() && !awaitsVote()) {
-                return true;
+            if (announcer.isKnown() && view.isMember()) {
+                if (!awaitsVote()) {
+                    return true;
+                }
+                canServe = true;
             }
             Thread.sleep(PAUSE_MILLIS);
         } catch (InterruptedException e) {

@@ -37,6 +37,7 @@ import concord.raft.disk.Snapshots;
 import concord.raft.disk.TailRepair;
 import concord.raft.form.Capabilities;
 import concord.raft.form.CommonCapabilities;
+import concord.raft.health.Watchdog;
 import concord.raft.heap.StartupHeapCheck;
 import concord.raft.members.Reception;
 import concord.raft.members.SoloCluster;
@@ -93,6 +94,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
     private final CommonCapabilities common;
     private final DiskGuard disk;
     private final HeapGuard heap;
+    private final Watchdog watchdog;
     private final StartupHeapCheck startupHeap = new StartupHeapCheck();
     private final AppliedIndex applied;
     private final StateCheck check;
@@ -108,6 +110,11 @@ final class RaftEngine implements Engine, Seating, LogListener {
             Executors.newSingleThreadExecutor(daemon("concord-read"));
     private final ScheduledExecutorService maintenance =
             Executors.newSingleThreadScheduledExecutor(daemon("concord-maintenance"));
+
+    /// Apart from the maintenance, which a hanging disk holds up.
+    private final ScheduledExecutorService watching =
+            Executors.newSingleThreadScheduledExecutor(daemon("concord-watchdog"));
+
     private int ticks;
     private volatile boolean started;
     private final ReentrantLock closing = new ReentrantLock();
@@ -161,6 +168,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
                         observer);
         this.applied = new AppliedIndex(readCompleter);
         this.check = new StateCheck(machine);
+        this.watchdog = new Watchdog(node);
         this.settings = settings;
         this.surroundings = surroundings;
         this.components =
@@ -174,6 +182,9 @@ final class RaftEngine implements Engine, Seating, LogListener {
                         readCompleter,
                         observer,
                         common,
+                        watchdog,
+                        disk,
+                        () -> machine.heldBytes(bounds(this.own).historyBytes()),
                         this::stopBecause);
         this.mode =
                 ClusterSettings.isStandalone(settings)
@@ -187,6 +198,8 @@ final class RaftEngine implements Engine, Seating, LogListener {
         Optional<Path> segments = mode.segments();
         if (segments.isPresent()) {
             TailRepair.repair(segments.get(), directory.repaired(), observer);
+        } else {
+            disk.check(); // a leader asks before it adds this member
         }
         try {
             mode.start();
@@ -202,6 +215,10 @@ final class RaftEngine implements Engine, Seating, LogListener {
         var unused =
                 maintenance.scheduleWithFixedDelay(
                         this::maintain, 0, MAINTENANCE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        long millis = Watchdog.INTERVAL.toMillis();
+        unused =
+                watching.scheduleWithFixedDelay(
+                        this::watchProgress, millis, millis, TimeUnit.MILLISECONDS);
         mode.awaitReady(stopped::get);
         ConcordException.OpenFailed refused = refusedStart;
         if (refused != null) {
@@ -217,7 +234,15 @@ final class RaftEngine implements Engine, Seating, LogListener {
 
     private void requireRoom(long moreBytes) {
         MemoryBounds bounds = bounds(own);
-        bounds.check(machine.heldBytes(bounds.historyBytes()), moreBytes);
+        try {
+            bounds.check(machine.heldBytes(bounds.historyBytes()), moreBytes);
+        } catch (ConcordException.Overloaded full) {
+            throw common.smallestMember()
+                    .map(id ->
+                            new ConcordException.Overloaded(
+                                    full.getMessage() + ". Member " + id + " has the lowest limit"))
+                    .orElse(full);
+        }
     }
 
     @Override
@@ -395,6 +420,18 @@ final class RaftEngine implements Engine, Seating, LogListener {
         }
     }
 
+    private void watchProgress() {
+        try {
+            if (stopped.get() == null) {
+                mode.watchProgress();
+            }
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the log is being opened or closed", e);
+        } catch (Error e) {
+            new VitalThreads(this::stop).died(Thread.currentThread(), e);
+        }
+    }
+
     /// Compacts the log up to the last snapshot.
     private void purgeLog() {
         try {
@@ -429,7 +466,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
         if (why != null) {
             return RaftMember.stopped(Optional.of(why));
         }
-        return mode.status(disk.problem().or(mode::problem));
+        return mode.status(watchdog.problem().or(disk::problem).or(mode::problem));
     }
 
     @Override
@@ -532,6 +569,8 @@ final class RaftEngine implements Engine, Seating, LogListener {
     private void leaveAndEnd() {
         String why = "member " + node + " is closed";
         boolean wasServing = stopped.get() == null;
+        // An interrupt that has ended the opening asks for an orderly stop.
+        boolean wasInterrupted = !started && Thread.interrupted();
         committer.budget().end(why);
         if (wasServing && mode.status(Optional.empty()).problem().isEmpty()) {
             mode.handOver();
@@ -542,7 +581,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
         }
         // An interrupt may only end the wait above: writing from an interrupted thread closes the
         // channel, and a component left open would keep its files.
-        boolean wasInterrupted = Thread.interrupted();
+        wasInterrupted |= Thread.interrupted();
         try {
             end(why, wasServing);
         } finally {
@@ -555,6 +594,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
 
     private void end(String why, boolean wasServing) {
         maintenance.shutdownNow();
+        watching.shutdownNow();
         heap.close();
         stop(why);
         mode.close();

@@ -11,7 +11,9 @@ import concord.raft.apply.LogMachine;
 import concord.raft.apply.StateCheck;
 import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.TraceSteps;
+import concord.raft.disk.DiskGuard;
 import concord.raft.form.CommonCapabilities;
+import concord.raft.health.Watchdog;
 import concord.raft.read.AppliedIndex;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ interface RaftMode extends AutoCloseable {
     ///
     /// @param common the shared capabilities, which the mode keeps up to date
     /// @param readCompleter completes waiting reads
+    /// @param heldBytes the memory that the data takes
     /// @param stop stops the member, with the reason
     record Components(
             GroupCommitter committer,
@@ -42,6 +46,9 @@ interface RaftMode extends AutoCloseable {
             Executor readCompleter,
             Observer observer,
             CommonCapabilities common,
+            Watchdog watchdog,
+            DiskGuard disk,
+            LongSupplier heldBytes,
             Consumer<String> stop) {}
 
     /// The log directory, if this member already belongs to a cluster.
@@ -77,6 +84,9 @@ interface RaftMode extends AutoCloseable {
     ///
     /// @param problem any other reason why the member cannot serve
     EngineStatus status(Optional<String> problem);
+
+    /// Gives the [Watchdog] its readings. Called periodically by its thread.
+    void watchProgress();
 
     /// Renumbers the batches in flight, in a session above one that the log already has.
     void beginSession(long known);

@@ -18,6 +18,8 @@ import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.form.ClusterId;
+import concord.raft.health.Progress;
+import concord.raft.health.Watchdog;
 import concord.raft.members.SoloCluster;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
@@ -28,6 +30,7 @@ import concord.raft.solo.SoloWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -210,6 +213,22 @@ final class SoloMode implements RaftMode {
     @Override
     public long lastLogIndex() {
         return log().map(SoloLog::lastIndex).orElse(logEnd);
+    }
+
+    @Override
+    public void watchProgress() {
+        SoloWriter now = writer;
+        if (now != null) {
+            member.watchdog()
+                    .tick(
+                            Map.of(
+                                    Watchdog.Step.SYNC,
+                                    now.syncs(),
+                                    Watchdog.Step.APPLY,
+                                    Progress.towards(
+                                            lastLogIndex(),
+                                            machine.getLastAppliedTermIndex().getIndex())));
+        }
     }
 
     @Override

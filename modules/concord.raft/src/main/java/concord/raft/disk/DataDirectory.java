@@ -183,6 +183,12 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         writeDurably(root.resolve("cluster"), cluster + "\n");
     }
 
+    /// Durably undoes [#join].
+    void forgetCluster() throws IOException {
+        Files.deleteIfExists(root.resolve("cluster"));
+        Sync.force(root);
+    }
+
     @Override
     public Optional<Agreement> formation() throws IOException {
         return read(root.resolve("formation"), Agreement::read);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -49,6 +50,27 @@ public final class GroupFiles {
         Sync.force(directory.raft());
         Sync.force(directory.root());
         directory.noteGroup(cluster);
+    }
+
+    /// Takes back a join that no leader has followed up with an entry, so that the member looks for
+    /// its cluster again. The cluster may be gone. The agreement stays, in case it is not.
+    public static void undoUnansweredJoin(DataDirectory directory) throws IOException {
+        Optional<ClusterId> joined = directory.cluster();
+        if (joined.isEmpty()
+                || directory
+                        .formation()
+                        .filter(it -> it.isAddedTo(joined.get().toString()))
+                        .isEmpty()) {
+            return;
+        }
+        GroupFiles files = new GroupFiles(directory, joined.get());
+        files.requireAll();
+        if (!files.hasEntries()) {
+            if (Files.exists(files.group)) {
+                new GroupReplacement(directory).drop(joined.get());
+            }
+            directory.forgetCluster();
+        }
     }
 
     /// Checks that none of the group's files is missing.

@@ -2,7 +2,9 @@ package concord.raft.form;
 
 import concord.core.ConcordException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
 /// report stays valid while it is down, until this process exits. A member that has not reported
 /// since this one started is assumed to read only the format of 0.1.0-SNAPSHOT and to have no
 /// limits.
+///
+/// The limits of a member count only once it has opened, since it may never do so.
 ///
 /// The format never decreases. Once all members read a format, entries use it, and members that
 /// start later learn it from the log. A new member must be able to read it.
@@ -61,6 +65,24 @@ public final class CommonCapabilities {
         if (!told.equals(heard.put(id, told))) {
             update();
         }
+    }
+
+    /// Records a member's introduction. While it is opening, its earlier limits stay in force.
+    public synchronized void heard(Introduction told) {
+        Capabilities reported = told.capabilities();
+        heard(
+                told.node(),
+                told.fitness().isOpening()
+                        ? of(told.node()).reading(reported.commandFormat())
+                        : reported);
+    }
+
+    /// The member with the lowest store limit, if that is below this member's.
+    public synchronized Optional<String> smallestMember() {
+        return members.stream()
+                .sorted()
+                .filter(id -> of(id).storeMaxBytes() < own.storeMaxBytes())
+                .min(Comparator.comparingLong(id -> of(id).storeMaxBytes()));
     }
 
     /// Whether this member's newest format is held back until the given member reports.
@@ -117,6 +139,22 @@ public final class CommonCapabilities {
                             + id
                             + " with the version of the other members");
         }
-        heard(id, told);
+    }
+
+    /// Rejects a new member whose limit would make the whole cluster refuse writes.
+    ///
+    /// @param heldBytes the memory that the data takes
+    public void requireRoom(String id, Capabilities told, long heldBytes) {
+        if (told.storeMaxBytes() < Math.min(heldBytes, now().storeMaxBytes())) {
+            throw new ConcordException.InvalidRequest(
+                    id
+                            + " can hold "
+                            + (told.storeMaxBytes() >> 20)
+                            + " MiB (limits.store-max-bytes), but the data takes "
+                            + Math.ceilDiv(heldBytes, 1 << 20)
+                            + " MiB. Nothing was changed; give "
+                            + id
+                            + " the heap and the limit of the other members");
+        }
     }
 }

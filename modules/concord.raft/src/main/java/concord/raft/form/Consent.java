@@ -112,9 +112,7 @@ public final class Consent {
     /// Takes up an agreement again whose proposer had only seemed gone, and has formed the cluster.
     synchronized boolean resume(Survey others) throws IOException {
         Agreement old = abandoned;
-        if (old == null
-                || agreement != null
-                || !others.has(it -> it.cluster().equals(old.cluster()))) {
+        if (old == null || agreement != null || !others.provesCluster(old)) {
             return false;
         }
         disk.keepFormation(old.text());

@@ -156,7 +156,7 @@ public final class Formation {
         Agreement invited = consent.invitation(); // first: the answers must be newer
         Agreement before = consent.agreed();
         Survey others = ask(before == null ? consent.abandoned() : before);
-        if (others.has(this::isOfAnother)) {
+        if (others.has(it -> isOfAnother(it) && it.isAdmitted())) {
             consent.sawCluster();
         }
         Agreement agreed = consent.agreed();
@@ -168,11 +168,15 @@ public final class Formation {
             if (!consent.resume(others)) {
                 look(others);
             }
-        } else if (others.has(it -> it.cluster().equals(agreed.cluster()))) {
+        } else if (others.provesCluster(agreed)) {
             if (agreed.isAdded() || agreed.member(self.id()).isPresent()) {
                 consent.finish(agreed); // another member already knows that all have agreed
             } else {
                 consent.forget(agreed.cluster()); // and joins it like any later member
+            }
+        } else if (agreed.isAdded() && rules.autopilot) {
+            if (agreed.equals(before) && !isBlocked(others)) {
+                consent.abandon(agreed); // the cluster has gone before it admitted this member
             }
         } else if (agreed.coordinator().equals(self.id())) {
             if (others.has(this::isOfAnother) || lacksFounder(agreed, others)) {
@@ -275,6 +279,18 @@ public final class Formation {
                         .filter(this::isOfAnother)
                         .min(Comparator.comparing(it -> !it.problem().isEmpty()));
         if (consent.outcome().isDone()) {
+            return;
+        }
+        List<String> clusters = others.clusters(name);
+        if (rules.autopilot && clusters.size() > 1) {
+            waiting.say(
+                    "Waiting to join, since discovery finds "
+                            + clusters.size()
+                            + " different clusters named "
+                            + name
+                            + ": "
+                            + String.join("; ", clusters)
+                            + ". Stop the members that do not belong here, or correct the discovery.");
             return;
         }
         if (member.isPresent()) {

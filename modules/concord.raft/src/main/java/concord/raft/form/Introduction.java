@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Concord;
 import concord.core.spi.PeerReport;
+import concord.raft.health.Fitness;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.Optional;
 /// @param time its wall-clock time; members of 0.1.0-SNAPSHOT report none
 /// @param autopilot whether it has `cluster.autopilot`
 /// @param problem why it has no leader; empty if it has one
+/// @param fitness whether it can serve
 public record Introduction(
         String node,
         String name,
@@ -36,7 +38,8 @@ public record Introduction(
         Optional<String> version,
         Optional<Instant> time,
         boolean autopilot,
-        String problem) {
+        String problem,
+        Fitness fitness) {
 
     /// Before every log entry.
     public static final long NOWHERE = -1;
@@ -65,14 +68,15 @@ public record Introduction(
                 Optional.of(Concord.version()),
                 Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())),
                 false,
-                "");
+                "",
+                Fitness.UNREPORTED);
     }
 
-    /// A copy with the given capabilities.
-    public Introduction with(Capabilities told) {
+    /// A copy with the given capabilities and fitness.
+    public Introduction with(Capabilities told, Fitness fit) {
         return new Introduction(
                 node, name, cluster, agreed, members, membersAt, told, version, time, autopilot,
-                problem);
+                problem, fit);
     }
 
     /// The copy that a member with `cluster.autopilot` sends.
@@ -88,12 +92,19 @@ public record Introduction(
                 version,
                 time,
                 true,
-                noLeader);
+                noLeader,
+                fitness);
     }
 
     /// Whether it belongs to a cluster.
     public boolean isMember() {
         return !cluster.isEmpty();
+    }
+
+    /// Whether it knows its cluster's members. An instance that has only asked to join does not,
+    /// and is no proof that the cluster still exists.
+    boolean isAdmitted() {
+        return isMember() && !(autopilot && members.isEmpty());
     }
 
     /// Whether the cluster that it belongs to has a member of this name.
@@ -132,6 +143,7 @@ public record Introduction(
                         .put("agreed", agreed)
                         .put("membersAt", membersAt);
         capabilities.writeTo(object);
+        fitness.writeTo(object.putObject("fitness"));
         version.ifPresent(it -> object.put("version", it));
         time.ifPresent(it -> object.put("timeMillis", it.toEpochMilli()));
         if (autopilot) {
@@ -156,6 +168,7 @@ public record Introduction(
                 Optional.ofNullable(object.get("timeMillis"))
                         .map(it -> Instant.ofEpochMilli(it.asLong())),
                 object.path("autopilot").asBoolean(),
-                object.path("problem").asText());
+                object.path("problem").asText(),
+                Fitness.read(object.path("fitness")));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
@@ -49,8 +50,24 @@ public record Survey(Map<Endpoint, Introduction> answers, List<String> silent) {
     }
 
     /// Whether an introduction matches.
-    boolean has(Predicate<Introduction> test) {
+    public boolean has(Predicate<Introduction> test) {
         return answers.values().stream().anyMatch(test);
+    }
+
+    /// Whether the cluster of an agreement exists.
+    boolean provesCluster(Agreement agreed) {
+        return has(it -> it.isAdmitted() && it.cluster().equals(agreed.cluster()));
+    }
+
+    /// The clusters of this name, each as its id and the address of one member.
+    List<String> clusters(String name) {
+        Map<String, String> found = new TreeMap<>();
+        answers.forEach((place, other) -> {
+            if (other.isAdmitted() && other.name().equals(name)) {
+                found.putIfAbsent(other.cluster(), other.cluster() + " at " + place);
+            }
+        });
+        return List.copyOf(found.values());
     }
 
     /// Whether this member has replied at its address.

@@ -1,11 +1,13 @@
 package concord.raft.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.ConcordException;
 import concord.raft.discovery.Discovery;
 import concord.raft.form.ClusterId;
 import concord.raft.form.Introduction;
 import concord.raft.form.Json;
+import concord.raft.form.Survey;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -33,6 +35,9 @@ import org.apache.ratis.server.RaftConfiguration;
 /// address announces it to all members that it finds through the configuration and discovery. They
 /// verify the address and use it from then on, so a leader can be elected even if all members have
 /// moved. The leader then updates the configuration.
+///
+/// A copied data directory looks like a move. So no member moves while another process answers
+/// under its name at the known address, and the second process stops.
 public final class AddressAnnouncer {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -42,6 +47,7 @@ public final class AddressAnnouncer {
                     + " member's address: start this member at its old address until the others"
                     + " are upgraded";
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+    private static final Duration OLD_ADDRESS_LIMIT = ANSWER_LIMIT.dividedBy(2);
 
     /// The outcome of an announcement.
     ///
@@ -60,6 +66,10 @@ public final class AddressAnnouncer {
     private final Duration silence;
     private final AtomicBoolean announcing = new AtomicBoolean();
     private volatile Result result = Result.FINE;
+
+    /// Where the leader reaches another process of this member; empty if it does not.
+    private volatile String runningAt = "";
+
     private long lastTick = System.nanoTime() - PROBE_INTERVAL_NANOS;
 
     /// @param self this member, at its advertised address
@@ -81,6 +91,39 @@ public final class AddressAnnouncer {
         this.discovery = discovery;
         this.links = links;
         this.silence = silence;
+    }
+
+    /// Looks for another process of this member, before this one takes part in Raft. A sole voter
+    /// has no leader that would tell it, and so asks all that it can discover.
+    ///
+    /// @throws ConcordException.OpenFailed if there is one
+    public void requireOnlyProcess(Lineup stored) {
+        boolean isSole = Lineup.names(stored.voters()).equals(List.of(self.id()));
+        Set<Endpoint> places = new LinkedHashSet<>(isSole ? discovery.endpoints() : Set.of());
+        stored.find(self.id()).flatMap(Peer::of).map(Peer::address).ifPresent(places::add);
+        places.remove(self.address());
+        Survey.take(places, List.of(), links, ANSWER_LIMIT)
+                .answers()
+                .forEach((place, other) -> {
+                    if (isMember(self.id(), other)) {
+                        throw alreadyRunning(place.toString());
+                    }
+                });
+    }
+
+    /// The reason to stop, if the leader has found another process of this member.
+    public Optional<Throwable> duplicate() {
+        return runningAt.isEmpty() ? Optional.empty() : Optional.of(alreadyRunning(runningAt));
+    }
+
+    private ConcordException alreadyRunning(String address) {
+        return new ConcordException.OpenFailed(
+                "member "
+                        + self.id()
+                        + " is already running at "
+                        + address
+                        + ", so one of the two has a copy of the other's data.dir. They must not share"
+                        + " a vote: empty this data.dir, and start this instance as a new member");
     }
 
     /// Announces the address if needed. Called periodically by one thread.
@@ -189,6 +232,9 @@ public final class AddressAnnouncer {
     private Optional<Result> result(CompletableFuture<byte[]> call) {
         try {
             JsonNode answer = Json.read(call.join());
+            if (answer.has("runningAt") && answer.path("leads").asBoolean()) {
+                runningAt = answer.path("runningAt").asText();
+            }
             String problem = answer.path("problem").asText();
             return Optional.of(
                     answer.path("error").isObject()
@@ -219,16 +265,46 @@ public final class AddressAnnouncer {
                 .handleAsync(
                         (answer, failure) -> {
                             String problem = problem(peer, answer, failure);
+                            ObjectNode reply = Json.object().put("problem", problem);
                             if (problem.isEmpty()) {
-                                addresses.told(peer);
-                                updateConfiguration();
+                                otherProcess(peer, Introduction.read(answer))
+                                        .ifPresentOrElse(
+                                                at ->
+                                                        reply.put("runningAt", at.toString())
+                                                                .put(
+                                                                        "problem",
+                                                                        from
+                                                                                + " is already running at "
+                                                                                + at),
+                                                () -> move(peer));
                             }
-                            return Json.bytes(
-                                    Json.object()
-                                            .put("leads", view.leads().isPresent())
-                                            .put("problem", problem));
+                            return Json.bytes(reply.put("leads", view.leads().isPresent()));
                         },
                         Thread::startVirtualThread);
+    }
+
+    private void move(Peer peer) {
+        addresses.told(peer);
+        updateConfiguration();
+    }
+
+    /// The known address of a member, if another process answers there. One process may have both.
+    private Optional<Endpoint> otherProcess(Peer moved, Introduction claimant) {
+        return addresses
+                .of(moved.id())
+                .filter(known -> !known.equals(moved.address()))
+                .filter(known ->
+                        Survey.take(List.of(known), List.of(), links, OLD_ADDRESS_LIMIT)
+                                .has(it ->
+                                        isMember(moved.id(), it)
+                                                && !it.fitness()
+                                                        .process()
+                                                        .equals(claimant.fitness().process())));
+    }
+
+    private boolean isMember(String id, Introduction other) {
+        return other.node().equals(id)
+                && other.cluster().equals(view.id().map(ClusterId::toString).orElse(""));
     }
 
     private String problem(Peer peer, byte[] answer, Throwable failure) {
@@ -236,8 +312,7 @@ public final class AddressAnnouncer {
             return self.id() + " cannot reach that address (" + failure.getMessage() + ")";
         }
         Introduction other = Introduction.read(answer);
-        return other.node().equals(peer.id())
-                        && other.cluster().equals(view.id().map(ClusterId::toString).orElse(""))
+        return isMember(peer.id(), other)
                 ? ""
                 : self.id() + " reaches member " + other.node() + " there";
     }

@@ -3,6 +3,7 @@ package concord.raft.members;
 import concord.core.spi.PeerReport;
 import concord.raft.apply.LogClock;
 import concord.raft.form.Introduction;
+import concord.raft.health.Fitness;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
@@ -78,6 +79,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
+    private final Map<String, Fitness> fitness = new ConcurrentHashMap<>();
     private final Set<String> manual = ConcurrentHashMap.newKeySet();
     private long lastProbe;
     private long askedLearners = System.nanoTime() - LEARNER_PROBE_INTERVAL_NANOS;
@@ -225,13 +227,14 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
 
     private void forgetAllBut(List<Peer> others) {
         List<String> names = others.stream().map(Peer::id).toList();
-        Stream.of(silent.keySet(), answers.keySet(), reports.keySet(), manual)
+        Stream.of(silent.keySet(), answers.keySet(), reports.keySet(), fitness.keySet(), manual)
                 .forEach(known -> known.retainAll(names));
     }
 
     private boolean isDue(Peer peer, long now) {
         Answer last = answers.get(peer.id());
         return last == null
+                || !canServe(peer.id())
                 || last.session == 0
                 || last.session != links.session(peer.address())
                 || now - last.nanos > CALM_PROBE_INTERVAL_NANOS
@@ -255,6 +258,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                 .thenApply(told -> {
                     boolean isMember = view.heard(peer, told);
                     if (isMember) {
+                        fitness.put(peer.id(), told.fitness());
                         reports.put(peer.id(), told.report(sent, Instant.now()));
                         if (told.autopilot()) {
                             manual.remove(peer.id());
@@ -290,6 +294,21 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     /// The reason a member is unreachable, if it has missed several probes.
     public Optional<String> silence(String id) {
         return Optional.ofNullable(silent.get(id)).filter(Silence::isPartition).map(Silence::why);
+    }
+
+    /// Whether a member is unreachable or stalled.
+    public boolean isMissing(String id) {
+        return silence(id).isPresent() || fitness(id).isStalled();
+    }
+
+    /// What a member has last reported about itself.
+    public Fitness fitness(String id) {
+        return fitness.getOrDefault(id, Fitness.UNREPORTED);
+    }
+
+    /// Whether a member has reported that it can serve.
+    public boolean canServe(String id) {
+        return fitness.containsKey(id) && fitness(id).canServe();
     }
 
     /// The members that last reported that they have no autopilot.

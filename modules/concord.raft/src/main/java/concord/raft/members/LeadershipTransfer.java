@@ -39,22 +39,34 @@ public final class LeadershipTransfer {
     private final RaftMember raft;
     private final Followers followers;
     private final Duration silence;
+    private final ClusterMaintenance probes;
 
     /// @param silence the time after which a follower counts as unresponsive
-    public LeadershipTransfer(String node, RaftMember raft, Followers followers, Duration silence) {
+    public LeadershipTransfer(
+            String node,
+            RaftMember raft,
+            Followers followers,
+            ClusterMaintenance probes,
+            Duration silence) {
         this.node = node;
         this.raft = raft;
         this.followers = followers;
+        this.probes = probes;
         this.silence = silence;
     }
 
-    /// A follower's lag in committed entries; -1 if it is unresponsive.
+    /// A follower's lag in committed entries; -1 if it is unresponsive or stalled.
     public long lag(String id) {
-        return followers.lag(id, raft.committedIndex(), silence);
+        return probes.fitness(id).isStalled()
+                ? -1
+                : followers.lag(id, raft.committedIndex(), silence);
     }
 
     /// The reason why writes would stall if they had to wait for a follower.
     Optional<String> problem(String id) {
+        if (probes.fitness(id).isStalled()) {
+            return Optional.of("is stalled");
+        }
         long lag = lag(id);
         return lag >= 0 && lag <= MAX_LAG
                 ? Optional.empty()

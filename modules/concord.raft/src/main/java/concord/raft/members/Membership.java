@@ -14,6 +14,7 @@ import concord.raft.form.ClusterId;
 import concord.raft.form.CommonCapabilities;
 import concord.raft.form.Introduction;
 import concord.raft.form.Json;
+import concord.raft.health.Fitness;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -33,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
@@ -56,6 +58,7 @@ public final class Membership {
     private final LeadershipTransfer leadershipTransfer;
     private final StateCheck check;
     private final CommonCapabilities common;
+    private final LongSupplier heldBytes;
     private final Observer observer;
     private final boolean autopilot;
 
@@ -68,6 +71,7 @@ public final class Membership {
             LeadershipTransfer leadershipTransfer,
             StateCheck check,
             CommonCapabilities common,
+            LongSupplier heldBytes,
             Observer observer,
             boolean autopilot) {
         this.node = node;
@@ -79,6 +83,7 @@ public final class Membership {
         this.leadershipTransfer = leadershipTransfer;
         this.check = check;
         this.common = common;
+        this.heldBytes = heldBytes;
         this.observer = observer;
         this.autopilot = autopilot;
     }
@@ -163,8 +168,23 @@ public final class Membership {
                         && after.voters().stream().filter(it -> !before.all().contains(it)).count()
                                 <= 1
                 : "a change adds at most one voter that was no learner (dissertation, §4.2.1)";
+        after.voters().stream()
+                .filter(before.learners()::contains)
+                .flatMap(it -> Peer.of(it).stream())
+                .forEach(this::requireServing);
         new MajorityCheck(view, links, leadershipTransfer).require(before.voters(), after.voters());
         MembershipReplies.awaitChange(raft.change(before, after), CHANGE_LIMIT);
+    }
+
+    /// Asks afresh, since the learner may have restarted after its last report.
+    private void requireServing(Peer learner) {
+        Fitness fitness = hello(learner.address()).fitness();
+        if (!fitness.canServe()) {
+            throw new ConcordException.ConditionFailed(
+                    learner.id()
+                            + " gets no vote before it can serve: "
+                            + (fitness.isOpening() ? "it is still opening" : fitness.problem()));
+        }
     }
 
     /// Enforces the member limit. A replacement may exceed it by one temporarily, so that the
@@ -208,6 +228,12 @@ public final class Membership {
                             + "); start it with an empty data.dir");
         }
         common.requireReads(peer.id(), other.capabilities());
+        common.requireRoom(peer.id(), other.capabilities(), heldBytes.getAsLong());
+        if (!other.fitness().problem().isEmpty()) {
+            throw new ConcordException.Unavailable(
+                    peer.id() + " cannot serve: " + other.fitness().problem());
+        }
+        common.heard(other);
     }
 
     /// Verifies the new member and tells it which cluster to join.

@@ -24,12 +24,14 @@ public final class GrpcTransport implements RpcType {
     /// @param addresses their addresses
     /// @param followers tracks them while this member leads
     /// @param receiver takes in appends while it follows
+    /// @param serializing orders the requests that it receives
     /// @param rejoins whether this member asks to join again if it was removed
     public record Parts(
             Links links,
             Addresses addresses,
             Followers followers,
             AppendReceiver receiver,
+            SerializingInterceptor serializing,
             boolean rejoins) {}
 
     // Ratis exits the process when it cannot listen, and also when any application thread dies. A

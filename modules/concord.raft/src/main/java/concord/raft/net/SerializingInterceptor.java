@@ -1,5 +1,7 @@
 package concord.raft.net;
 
+import concord.raft.health.Progress;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -18,9 +20,15 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 public final class SerializingInterceptor implements ServerInterceptor {
 
     private final ReentrantLock lock = new ReentrantLock();
+    private final AtomicLong begun = new AtomicLong();
 
     /// One instance serves all connections of a member.
     public SerializingInterceptor() {}
+
+    /// Ratis stores terms, votes and snapshots while it handles a request.
+    public Progress progress() {
+        return new Progress(begun.get(), lock.isLocked());
+    }
 
     /// Runs a task that passes on requests, if that needs no wait and the condition then holds.
     ///
@@ -61,6 +69,7 @@ public final class SerializingInterceptor implements ServerInterceptor {
         public void onMessage(I message) {
             lock.lock();
             try {
+                begun.incrementAndGet();
                 super.onMessage(message);
             } finally {
                 lock.unlock();

@@ -112,7 +112,16 @@ public final class Autopilot {
         }
         if (isMember) {
             wishes.remove(asker.id());
-            return Verdict.of(Standing.IN);
+            return view.others().stream()
+                    .filter(it -> it.id().equals(asker.id()) && !it.equals(asker))
+                    .findAny()
+                    .map(it ->
+                            new Verdict(
+                                    Standing.REFUSED,
+                                    "the cluster knows that member at "
+                                            + it.address()
+                                            + ". If it runs there, this data.dir is a copy: empty it"))
+                    .orElse(Verdict.of(Standing.IN));
         }
         if (Lineup.of(newest.get()).note().removed().contains(asker.id())) {
             return Verdict.of(isSettled ? Standing.REMOVED : Standing.IN);
@@ -224,10 +233,11 @@ public final class Autopilot {
     }
 
     private Health health(String id, boolean votes, long now) {
-        long unready = lasted(unreadySince, id, !followers.isReady(id), now);
+        boolean isReady = followers.isReady(id) && (votes || probes.canServe(id));
+        long unready = lasted(unreadySince, id, !isReady, now);
         long silence = lasted(silentSince, id, followers.lag(id) < 0, now);
         // A learner that installs a large snapshot answers only probes.
-        if (silence > graceNanos && (votes || probes.silence(id).isPresent())) {
+        if (silence > graceNanos && (votes || probes.isMissing(id))) {
             return Health.GONE;
         }
         if (unready < 0) {

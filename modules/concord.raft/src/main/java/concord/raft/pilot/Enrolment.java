@@ -2,6 +2,7 @@ package concord.raft.pilot;
 
 import concord.raft.discovery.Discovery;
 import concord.raft.form.Json;
+import concord.raft.form.Survey;
 import concord.raft.members.ClusterView;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -44,6 +45,7 @@ public final class Enrolment {
     private static final int STRANGERS = 2;
 
     private final Peer self;
+    private final String clusterName;
     private final ClusterView view;
     private final Autopilot autopilot;
     private final Links links;
@@ -60,12 +62,14 @@ public final class Enrolment {
     /// @param silence the longest election timeout
     public Enrolment(
             Peer self,
+            String clusterName,
             ClusterView view,
             Autopilot autopilot,
             Links links,
             Discovery discovery,
             Duration silence) {
         this.self = self;
+        this.clusterName = clusterName;
         this.view = view;
         this.autopilot = autopilot;
         this.links = links;
@@ -113,7 +117,7 @@ public final class Enrolment {
         isLeaving = true;
         long end = System.nanoTime() + LEAVE_LIMIT.toNanos();
         Standing last;
-        while ((last = ask(true).standing()) != Standing.OUT) {
+        while ((last = ask(true).standing()) != Standing.OUT || (isLast() && hasSuccessor())) {
             if (last == Standing.REFUSED
                     || (last == Standing.ASK_LEADER && leader == null && isHopeless.getAsBoolean())
                     || System.nanoTime() > end
@@ -127,6 +131,29 @@ public final class Enrolment {
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
+        if (isLast()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Member {0} stops as the last of its cluster. Keep its data.dir or a backup.",
+                    self.id());
+        }
+    }
+
+    private boolean isLast() {
+        return view.isMember() && view.others().isEmpty();
+    }
+
+    /// Whether an instance is about to ask to join.
+    private boolean hasSuccessor() {
+        String cluster = view.id().orElseThrow().toString();
+        return Survey.take(discovery.endpoints(), List.of(), links, Duration.ofNanos(patienceNanos))
+                .has(it ->
+                        it.autopilot()
+                                && it.fitness().isOpening()
+                                && !it.node().equals(self.id())
+                                && (it.isMember()
+                                        ? it.cluster().equals(cluster)
+                                        : it.name().equals(clusterName)));
     }
 
     private Verdict ask(boolean leaves) {

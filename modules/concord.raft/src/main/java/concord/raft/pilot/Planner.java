@@ -16,13 +16,13 @@ final class Planner {
 
     /// How a member responds to the leader, from best to worst.
     enum Health {
-        /// It answers and is up to date.
+        /// It answers and is up to date. A learner has also reported that it can serve.
         READY,
         /// It has only just joined, fallen behind or fallen silent.
         UNSURE,
         /// It has been behind or silent for some seconds.
         DOWN,
-        /// It has been silent for the whole grace period.
+        /// It has been silent or stalled for the whole grace period.
         GONE
     }
 

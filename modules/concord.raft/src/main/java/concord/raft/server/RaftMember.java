@@ -150,6 +150,12 @@ public final class RaftMember {
                 : OptionalLong.empty();
     }
 
+    /// Whether this member has won an election, even if it cannot serve yet.
+    public boolean isElected() {
+        RaftServer.Division now = division;
+        return now != null && now.getInfo().isLeader();
+    }
+
     /// The leader's name, if known.
     public Optional<String> leader() {
         RaftServer.Division now = division;
@@ -163,6 +169,12 @@ public final class RaftMember {
     public long committedIndex() {
         RaftServer.Division now = division;
         return now == null ? -1 : now.getRaftLog().getLastCommittedIndex();
+    }
+
+    /// The last log index that is on this member's disk, -1 if none is.
+    public long syncedIndex() {
+        RaftServer.Division now = division;
+        return now == null ? -1 : now.getRaftLog().getFlushIndex();
     }
 
     /// The term of an entry; empty if it is purged or the log is closed.
@@ -264,7 +276,9 @@ public final class RaftMember {
     }
 
     /// Transfers leadership to another member.
-    public CompletableFuture<Void> transfer(String to, long limitMillis) {
+    ///
+    /// @param to null to step down, so that the others hold an election
+    public CompletableFuture<Void> transfer(@Nullable String to, long limitMillis) {
         try {
             return server.transferLeadershipAsync(
                             new TransferLeadershipRequest(
@@ -272,7 +286,7 @@ public final class RaftMember {
                                     peerId,
                                     requireGroup(),
                                     callIds.incrementAndGet(),
-                                    RaftPeerId.valueOf(to),
+                                    to == null ? null : RaftPeerId.valueOf(to),
                                     limitMillis))
                     .thenAccept(RaftMember::index);
         } catch (IOException e) {

@@ -38,7 +38,7 @@ public record Transport(RaftProperties properties, Parameters parameters) {
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, ignored) -> {
-                    SerializingInterceptor serializing = new SerializingInterceptor();
+                    SerializingInterceptor serializing = parts.serializing();
                     parts.links().loop().serve(builder);
                     builder.directExecutor();
                     builder.callExecutor(

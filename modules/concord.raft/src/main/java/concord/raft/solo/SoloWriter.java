@@ -8,6 +8,7 @@ import concord.raft.commit.Batch;
 import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.LogEntry;
 import concord.raft.disk.SoloLog;
+import concord.raft.health.Progress;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
@@ -47,6 +48,7 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
     private final ReentrantLock lock = new ReentrantLock();
 
     private final CallerThreads callers = new CallerThreads();
+    private volatile boolean isSyncing;
     private volatile boolean closed;
 
     public SoloWriter(
@@ -76,6 +78,11 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
 
     public SoloLog log() {
         return log;
+    }
+
+    /// The progress of writing and syncing the log.
+    public Progress syncs() {
+        return new Progress(log.lastIndex(), isSyncing);
     }
 
     @Override
@@ -135,10 +142,12 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         LogEntry.format(data, commandFormat);
         LogEntry.stamp(data, clock.stamp());
         long start = System.nanoTime();
+        isSyncing = true;
         LogEntryProto entry = log.append(data);
         long nanos = System.nanoTime() - start;
         callers.wrote(nanos);
         observer.logSynced(nanos);
+        isSyncing = false;
         return entry;
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.raft.health.Fitness;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.PeerCall;
@@ -62,7 +63,7 @@ class CommonCapabilitiesTest {
     @Test
     void oneThatIsAboutToBeAddedCountsFromTheMomentThatItIs() {
         common.members(List.of("n1"));
-        common.requireReads("n2", new Capabilities(6, 900, 4000));
+        common.heard("n2", new Capabilities(6, 900, 4000));
         assertEquals(OWN, common.now());
         common.members(List.of("n1", "n2"));
         assertEquals(new Capabilities(6, 900, 4000), common.now());
@@ -116,9 +117,11 @@ class CommonCapabilitiesTest {
     void anIntroductionCarriesThemAndOneOfTheFirstReleaseNone() {
         Introduction told = new Introduction("n1", "test", "", "", List.of(), 3);
         assertEquals(Capabilities.UNREPORTED, told.capabilities());
-        assertEquals(told.with(OWN), Introduction.read(told.with(OWN).encoded()));
+        Introduction whole = told.with(OWN, new Fitness("p", true, "full", true, 7, 9));
+        assertEquals(whole, Introduction.read(whole.encoded()));
         byte[] first = Json.bytes(Json.object().put("node", "n1").put("name", "test"));
         assertEquals(Capabilities.UNREPORTED, Introduction.read(first).capabilities());
+        assertEquals(Fitness.UNREPORTED, Introduction.read(first).fitness());
     }
 
     @Test

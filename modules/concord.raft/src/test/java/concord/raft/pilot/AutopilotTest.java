@@ -11,6 +11,7 @@ import concord.core.Quorum;
 import concord.core.Role;
 import concord.core.Store;
 import concord.core.Value;
+import concord.raft.Brakes;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -198,6 +199,41 @@ class AutopilotTest {
             fleet.network().heal();
             stop.join();
             fleet.awaitRest(1);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aVoterWhoseDiskHangsIsReplaced() {
+        try (Fleet fleet = new Fleet(directory).set("cluster.replace-after", "4s")) {
+            fleet.start("a", "b", "c", "d").awaitRest(3);
+            String stalled = fleet.named(Role.FOLLOWER).getFirst();
+            fleet.brakes(stalled).hold(Brakes.On.SYNC);
+            fleet.get("d").store().put("key", Value.of(1));
+            Await.until(
+                    () -> "d to vote",
+                    Await.PATIENCE,
+                    () -> fleet.get("d").status().role() != Role.LEARNER);
+
+            fleet.brakes(stalled).release();
+            fleet.awaitRest(3);
+            assertEquals(List.of(stalled), fleet.named(Role.LEARNER));
+        }
+    }
+
+    @Test
+    void aMemberThatCannotStoreAConfigurationStops() throws IOException {
+        try (Fleet fleet =
+                new Fleet(directory)
+                        .set("cluster.bootstrap-expect", "1")
+                        .set("cluster.voters", "1")) {
+            Concord learner = fleet.start("a").start("b").get("b");
+            fleet.awaitRest(1);
+            Path group =
+                    fleet.directory("b").resolve("raft").resolve(learner.cluster().identity().id());
+            Files.createDirectories(group.resolve("current/raft-meta.conf.tmp/in-the-way"));
+            fleet.start("c");
+            Await.until("its stop", () -> learner.status().role() == Role.STOPPED);
         }
     }
 

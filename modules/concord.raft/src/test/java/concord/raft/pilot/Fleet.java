@@ -4,10 +4,14 @@ import concord.core.Concord;
 import concord.core.Quorum;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.raft.Brakes;
+import concord.raft.disk.DataDirectory;
 import concord.testkit.Await;
 import concord.testkit.Clocks;
 import concord.testkit.FaultyNetwork;
 import concord.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +37,10 @@ final class Fleet implements AutoCloseable {
     private final Set<String> listed = new ConcurrentSkipListSet<>();
     private final Map<String, Concord> running = new ConcurrentSkipListMap<>();
 
+    private final Map<String, String> originals = new HashMap<>();
+    private final Map<String, Brakes> brakes = new ConcurrentHashMap<>();
+    private final Map<String, Thread> openers = new ConcurrentHashMap<>();
+
     Fleet(Path directory) {
         this.directory = directory;
         set("cluster.autopilot", "true").set("cluster.bootstrap-expect", "3");
@@ -55,11 +63,20 @@ final class Fleet implements AutoCloseable {
         return this;
     }
 
+    /// Lets the instances that start later discover one, whether it runs or not.
+    Fleet list(String name) {
+        ports.computeIfAbsent(name, _ -> FreePorts.find(1).getFirst());
+        listed.add(name);
+        return this;
+    }
+
+    Fleet unlist(String name) {
+        listed.remove(name);
+        return this;
+    }
+
     List<CompletableFuture<Concord>> begin(String... names) {
-        for (String name : names) {
-            ports.computeIfAbsent(name, _ -> FreePorts.find(1).getFirst());
-            listed.add(name);
-        }
+        Stream.of(names).forEach(this::list);
         return Stream.of(names)
                 .map(name -> {
                     Settings own = settings(name);
@@ -71,7 +88,8 @@ final class Fleet implements AutoCloseable {
 
     private Settings settings(String name) {
         Map<String, String> own = new HashMap<>(settings);
-        own.put("node.id", name);
+        own.put("node.id", originals.getOrDefault(name, name));
+        own.put("raft.advertise", "127.0.0.1:" + ports.get(name));
         own.put("data.dir", directory(name).toString());
         own.put("raft.port", String.valueOf(ports.get(name)));
         own.put(
@@ -83,9 +101,29 @@ final class Fleet implements AutoCloseable {
     }
 
     private Concord open(String name, Settings own) {
-        Concord member = Concord.open(own, List.of(), new Clocks().surroundings(name, network));
+        openers.put(name, Thread.currentThread());
+        Concord member =
+                Concord.open(own, List.of(brakes(name)), new Clocks().surroundings(name, network));
         running.put(name, member);
         return member;
+    }
+
+    Brakes brakes(String name) {
+        return brakes.computeIfAbsent(name, _ -> new Brakes());
+    }
+
+    /// Interrupts an instance that is still opening.
+    void interrupt(String name) {
+        Objects.requireNonNull(openers.get(name), name).interrupt();
+    }
+
+    /// Stops an instance, and clones its machine.
+    void copy(String name, String copy) throws IOException {
+        stop(name);
+        originals.put(copy, name);
+        for (Path each : DataDirectory.tree(directory(name))) {
+            Files.copy(each, directory(copy).resolve(directory(name).relativize(each)));
+        }
     }
 
     Path directory(String name) {
@@ -174,6 +212,7 @@ final class Fleet implements AutoCloseable {
 
     @Override
     public void close() {
+        brakes.values().forEach(Brakes::release);
         List.copyOf(running.keySet()).forEach(this::kill);
     }
 }

@@ -10,6 +10,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
 import concord.raft.net.GrpcTransport;
+import concord.raft.net.SerializingInterceptor;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
 import concord.raft.peer.PeerService;
@@ -87,6 +88,7 @@ class TransportTest {
                                 new Addresses(),
                                 new Followers(),
                                 new AppendReceiver(),
+                                new SerializingInterceptor(),
                                 false),
                         Surroundings.Wire.OPEN,
                         null);

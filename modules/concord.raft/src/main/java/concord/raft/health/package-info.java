@@ -1,0 +1,2 @@
+/// Whether a member that answers also works.
+package concord.raft.health;

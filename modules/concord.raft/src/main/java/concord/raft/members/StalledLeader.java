@@ -1,0 +1,94 @@
+package concord.raft.members;
+
+import concord.raft.form.Introduction;
+import concord.raft.form.Survey;
+import concord.raft.health.Watchdog;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.server.Lineup;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/// Ends the leadership of a stalled member, if the others can do better without it.
+///
+/// The other voters must be a majority, and each must have done its latest work in a quarter of the
+/// time that the leader has now waited. A disk that is slow on all members thus causes no election.
+public final class StalledLeader {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(1);
+    private static final int FASTER_BY = 4;
+
+    private final ClusterView view;
+    private final Links links;
+    private final LeadershipTransfer followers;
+    private final Watchdog watchdog;
+    private @Nullable Thread attempt;
+
+    public StalledLeader(
+            ClusterView view, Links links, LeadershipTransfer followers, Watchdog watchdog) {
+        this.view = view;
+        this.links = links;
+        this.followers = followers;
+        this.watchdog = watchdog;
+    }
+
+    /// Called periodically by the watchdog's thread.
+    public void tick() {
+        if (watchdog.isStalled()
+                && view.raft().isElected()
+                && (attempt == null || !attempt.isAlive())) {
+            attempt = Thread.startVirtualThread(this::handOver);
+        }
+    }
+
+    private void handOver() {
+        List<Endpoint> voters = view.otherVoters().stream().map(Peer::address).toList();
+        List<String> faster =
+                Survey.take(voters, List.of(), links, CALL_LIMIT).answers().values().stream()
+                        .filter(this::isFaster)
+                        .map(Introduction::node)
+                        .toList();
+        RaftConfiguration now = view.raft().configuration().orElseThrow();
+        if (watchdog.isStalled()
+                && isMajority(faster, now.getCurrentPeers())
+                && isMajority(faster, now.getPreviousPeers())) {
+            followers.successor(faster::contains).ifPresent(this::yieldTo);
+        }
+    }
+
+    private boolean isFaster(Introduction voter) {
+        return followers.lag(voter.node()) >= 0
+                && !voter.fitness().isStalled()
+                && voter.fitness().latencyMillis() * FASTER_BY < watchdog.waitMillis();
+    }
+
+    private static boolean isMajority(List<String> some, Collection<RaftPeer> half) {
+        return half.isEmpty()
+                || 2 * Lineup.names(half).stream().filter(some::contains).count() > half.size();
+    }
+
+    /// Ratis refuses a transfer until the newest configuration is committed, which takes this
+    /// member's disk.
+    private void yieldTo(String successor) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "This member is stalled, and hands leadership over to {0}.",
+                successor);
+        try {
+            view.raft()
+                    .transfer(successor, CALL_LIMIT.toMillis())
+                    .exceptionallyCompose(
+                            refused -> view.raft().transfer(null, CALL_LIMIT.toMillis()))
+                    .join();
+        } catch (CompletionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "stepping down was not confirmed", e);
+        }
+    }
+}
