@@ -66,6 +66,9 @@ public final class Foreground {
             }
             reason = server.awaitFailure();
         } catch (ConcordException e) {
+            if (server.isStopping()) {
+                return ExitCode.OK; // the hook ends the process
+            }
             reason = String.valueOf(e.getMessage());
             // A restart cannot help if the data does not fit the heap; the exit code tells the
             // supervisor.

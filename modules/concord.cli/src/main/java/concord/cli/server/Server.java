@@ -1,6 +1,8 @@
 package concord.cli.server;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.Status;
 import concord.core.spi.EndpointProvider;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
 /// A member and its endpoints, opened in order and closed in reverse order.
@@ -40,6 +43,7 @@ public final class Server {
     private final List<EndpointProvider> endpoints;
     private final ConcurrentLinkedDeque<Part> parts = new ConcurrentLinkedDeque<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private volatile boolean isStopping;
     private volatile Optional<String> problem = Optional.of("not all ports listen yet");
 
     /// A server that is not started.
@@ -52,8 +56,7 @@ public final class Server {
     ///
     /// @throws concord.core.ConcordException.OpenFailed if a part cannot start
     public Started start(Settings given) {
-        Concord concord = opener.open(given, List.of(new Attendant()));
-        parts.push(new Part("closing the store", concord));
+        Concord concord = open(given);
         Settings settings = concord.settings();
         List<String> addresses = new ArrayList<>();
         for (EndpointProvider provider : endpoints) {
@@ -67,6 +70,39 @@ public final class Server {
         problem = Optional.empty();
         WarmUp.start(concord, endpoints);
         return new Started(settings, addresses, concord::status);
+    }
+
+    /// A member may be in its cluster before it has opened. If it must leave, a stop interrupts the
+    /// opening and waits for its end.
+    private Concord open(Settings given) {
+        Thread thread = Thread.currentThread();
+        CountDownLatch ended = new CountDownLatch(1);
+        Part opening =
+                new Part(
+                        "leaving the cluster",
+                        () -> {
+                            thread.interrupt();
+                            ended.await();
+                        });
+        if (given.get(ClusterSettings.LEAVE_ON_STOP)) {
+            parts.push(opening);
+        }
+        try {
+            Concord concord = opener.open(given, List.of(new Attendant()));
+            parts.push(new Part("closing the store", concord));
+            if (isStopping) {
+                throw new ConcordException.OpenFailed("the server was stopped while it started");
+            }
+            return concord;
+        } finally {
+            parts.remove(opening);
+            ended.countDown();
+        }
+    }
+
+    /// Whether [#stop] has been called.
+    boolean isStopping() {
+        return isStopping;
     }
 
     private final class Attendant implements Observer {
@@ -95,6 +131,7 @@ public final class Server {
     /// @param limit how long that may take
     /// @return the steps that failed or did not finish
     public List<String> stop(Duration limit) {
+        isStopping = true;
         problem = Optional.of("this member is stopping");
         List<String> broken = new ArrayList<>();
         Thread closing =

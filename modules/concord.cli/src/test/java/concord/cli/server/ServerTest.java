@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Role;
 import concord.core.Setting;
 import concord.core.Settings;
 import concord.core.spi.EndpointProvider;
@@ -17,8 +19,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ServerTest {
 
@@ -127,6 +132,33 @@ class ServerTest {
         assertEquals(
                 List.of("store opened", "one started", "one closed with the store leader"),
                 happened);
+    }
+
+    @Test
+    @Timeout(60)
+    void aStopInterruptsTheOpeningOfAMemberThatMustLeave() {
+        CountDownLatch begun = new CountDownLatch(1);
+        CompletableFuture<Concord> opened = new CompletableFuture<>();
+        Server server =
+                new Server(
+                        (_, _) -> {
+                            begun.countDown();
+                            assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                            opened.complete(
+                                    Concord.inMemory(Settings.defaults())); // too late to give up
+                            return opened.join();
+                        },
+                        List.of(endpoint("one")));
+        Settings leaving = Settings.builder().set(ClusterSettings.LEAVE_ON_STOP, true).build();
+        var start =
+                CompletableFuture.runAsync(
+                        () -> server.start(leaving), Thread.ofPlatform().daemon()::start);
+        await(begun);
+
+        assertEquals(List.of(), server.stop(LONG));
+        assertEquals(Role.STOPPED, opened.resultNow().status().role());
+        assertThrows(CompletionException.class, start::join);
+        assertEquals(List.of(), happened);
     }
 
     @Test
