@@ -212,6 +212,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
         return raft;
     }
 
+    DataDirectory directory() {
+        return directory;
+    }
+
     @Override
     Router router() {
         return router;

@@ -8,6 +8,7 @@ import concord.raft.form.ClusterId;
 import concord.raft.form.Consent;
 import concord.raft.form.Introduction;
 import concord.raft.form.Json;
+import concord.raft.members.Divergence;
 import concord.raft.members.RaftCluster;
 import concord.raft.net.Followers;
 import concord.raft.peer.Peer;
@@ -176,7 +177,20 @@ final class PeerRequestHandler implements PeerService.Handler {
         if (request.path("do").asText().equals("move")) {
             return mode.announcer().heard(from, request);
         }
+        if (request.path("do").asText().equals(Divergence.REQUEST)) {
+            member.observer().on(Divergence.read(from, request));
+            return done(new byte[0]);
+        }
         if (request.path("do").asText().equals("stop")) {
+            try {
+                mode.directory().markDiverged(); // first: the stop ends a server's process
+            } catch (IOException e) {
+                System.getLogger("concord.raft")
+                        .log(
+                                System.Logger.Level.ERROR,
+                                "Cannot mark the data as wrong. Do not restart this member with it.",
+                                e);
+            }
             member.stop()
                     .accept(
                             "the state of this member differs from that of the majority at index "

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Cluster;
 import concord.core.Settings;
 import concord.core.spi.Engine;
+import concord.core.spi.Event;
 import concord.core.spi.Surroundings;
 import concord.testkit.FreePorts;
 import java.nio.file.Path;
@@ -17,11 +18,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /// A cluster of engines whose machine is a [Tally], so that a test can propose what core would not.
 final class Engines implements AutoCloseable {
 
+    final List<Event.Diverged> divergences = new CopyOnWriteArrayList<>();
     private final Path directory;
     private final Map<String, Map<String, String>> settings;
     private final Map<String, String> addresses = new TreeMap<>();
@@ -62,7 +65,7 @@ final class Engines implements AutoCloseable {
                                                 .open(
                                                         settings(id),
                                                         machine,
-                                                        _ -> {},
+                                                        this::hear,
                                                         Surroundings.REAL);
                                 opened.accept(engine);
                                 return engine;
@@ -70,6 +73,12 @@ final class Engines implements AutoCloseable {
                             Thread::startVirtualThread));
         });
         opening.forEach((id, engine) -> engines.put(id, engine.join()));
+    }
+
+    private void hear(Event event) {
+        if (event instanceof Event.Diverged diverged) {
+            divergences.add(diverged);
+        }
     }
 
     private Settings settings(String id) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// | `format` | see [FormatFile] |
 /// | `cluster` | the id of the member's cluster |
 /// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
+/// | `diverged` | empty; the member's state has differed from the majority's |
 /// | `raft/` | Ratis' log, metadata and snapshots |
 /// | `restored/`, `reunion` | see [RestoredDirectory] |
 /// | `repaired/` | copies of log segments from before their torn tail was truncated |
@@ -40,6 +41,8 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     /// The key in the `format` file that names the cluster whose Raft group has files here.
     /// Releases that do not know the key preserve it.
     private static final String GROUP_NOTE = "group";
+
+    private static final String DIVERGED = "diverged";
 
     /// The name Ratis gives a group's directory.
     private static final Pattern GROUP =
@@ -69,6 +72,7 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
             makeDirectory(root);
             lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
             check.run();
+            requireNotDiverged(root);
             DataDirectory directory = new DataDirectory(root, lock);
             RestoredDirectory.adopt(directory, node, cluster);
             new FormatFile(root).require(FORMAT, node, cluster);
@@ -81,6 +85,24 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
         } catch (ConcordException e) {
             release(lock);
             throw e;
+        }
+    }
+
+    /// Keeps the directory from being opened again. An empty file also fits on a full disk.
+    public void markDiverged() throws IOException {
+        Files.write(root.resolve(DIVERGED), new byte[0]);
+        Sync.force(root);
+    }
+
+    private static void requireNotDiverged(Path root) {
+        if (Files.exists(root.resolve(DIVERGED))) {
+            throw new ConcordException.OpenFailed(
+                    "this member was stopped because its state differed from that of the majority,"
+                            + " so it must not serve again. "
+                            + RepairAdvice.REBUILD
+                            + ". Only if no other copy is left, delete "
+                            + root.resolve(DIVERGED)
+                            + " to use this data anyway");
         }
     }
 

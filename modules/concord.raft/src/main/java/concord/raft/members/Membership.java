@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
@@ -407,18 +408,22 @@ public final class Membership {
         Cluster.StateHashes states = new Cluster.StateHashes(index, hashes);
         if (!states.agree()) {
             observer.on(new Event.Diverged(node, index, states.hashes(), states.odd()));
-            states.odd().forEach(id -> stop(id, index));
+            tell(id -> !id.equals(node), Divergence.notice(states)).join();
+            byte[] stop = Json.bytes(Json.object().put("do", "stop").put("index", index));
+            var unused = tell(states.odd()::contains, stop);
         }
         return states;
     }
 
-    private void stop(String id, long index) {
-        byte[] order = Json.bytes(Json.object().put("do", "stop").put("index", index));
-        Lineup.of(configuration()).find(id).stream()
-                .flatMap(peer -> Peer.of(peer).stream())
-                .forEach(peer -> {
-                    var unused = links.ask(peer.address(), PeerCall.MANAGE, order, CALL_LIMIT);
-                });
+    /// Completes when each recipient has replied or failed.
+    private CompletableFuture<Boolean> tell(Predicate<String> isRecipient, byte[] message) {
+        CompletableFuture<?>[] calls =
+                Lineup.everyone(configuration()).stream()
+                        .flatMap(peer -> Peer.of(peer).stream())
+                        .filter(peer -> isRecipient.test(peer.id()))
+                        .map(it -> links.ask(it.address(), PeerCall.MANAGE, message, CALL_LIMIT))
+                        .toArray(CompletableFuture[]::new);
+        return CompletableFuture.allOf(calls).handle((all, failure) -> failure == null);
     }
 
     private static String text(byte[] bytes) {
