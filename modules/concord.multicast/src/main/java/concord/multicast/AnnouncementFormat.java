@@ -11,9 +11,11 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The bytes of an [Announcement], version 1. Numbers are big endian.
+/// The bytes of an [Announcement]. Numbers are big endian.
 ///
 /// | bytes | what |
 /// |---|---|
@@ -25,11 +27,14 @@ import javax.crypto.spec.SecretKeySpec;
 /// | 1 + n | length and text of the node's id |
 /// | 1 + n | length and text of its host |
 /// | 2 | its port |
-/// | 32 | HMAC-SHA256 of all before, by the secret |
+/// | 32 | HMAC-SHA256 of all before, by the key |
+///
+/// In version 2 the key comes from the secret by PBKDF2, since anyone on the subnet can test
+/// guesses against a datagram. In version 1 it is the secret itself.
 final class AnnouncementFormat {
 
-    /// The version that is written and read.
-    static final int VERSION = 1;
+    /// The newest version.
+    static final int VERSION = 2;
 
     /// An upper bound on the size of an announcement.
     static final int MAX_BYTES = 512;
@@ -38,16 +43,37 @@ final class AnnouncementFormat {
     private static final int SIGNATURE_BYTES = 32;
     private static final String ALGORITHM = "HmacSHA256";
 
+    private static final int ITERATIONS = 100_000;
+
+    private final int version;
     private final SecretKeySpec key;
 
-    AnnouncementFormat(String secret) {
-        this.key = new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM);
+    private AnnouncementFormat(int version, byte[] key) {
+        this.version = version;
+        this.key = new SecretKeySpec(key, ALGORITHM);
+    }
+
+    /// Version 1.
+    static AnnouncementFormat bare(String secret) {
+        return new AnnouncementFormat(1, secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Version 2.
+    static AnnouncementFormat derived(String cluster, String secret) {
+        byte[] salt = ("concord multicast 2 " + cluster).getBytes(StandardCharsets.UTF_8);
+        var input = new PBEKeySpec(secret.toCharArray(), salt, ITERATIONS, 256);
+        try {
+            var factory = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256");
+            return new AnnouncementFormat(VERSION, factory.generateSecret(input).getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new ConcordException.Internal("this JDK does not provide PBKDF2", e);
+        }
     }
 
     /// The datagram of an announcement, signed.
     byte[] write(Announcement announcement) {
         ByteBuffer out = ByteBuffer.allocate(MAX_BYTES);
-        out.putInt(MAGIC).put((byte) VERSION);
+        out.putInt(MAGIC).put((byte) version);
         out.putLong(announcement.sentMillis());
         out.putLong(announcement.instance()).putLong(announcement.sequence());
         putText(out, announcement.cluster());
@@ -66,7 +92,8 @@ final class AnnouncementFormat {
         }
         ByteBuffer in = ByteBuffer.wrap(datagram, 0, datagram.length - SIGNATURE_BYTES);
         try {
-            if (in.getInt() != MAGIC || in.get() != VERSION) {
+            int version = in.getInt() == MAGIC ? in.get() : 0;
+            if (version < 1 || version > VERSION) {
                 return Optional.empty();
             }
             long sentMillis = in.getLong();

@@ -20,7 +20,7 @@ final class AnnouncementReceiver {
     private final String cluster;
     private final Peer self;
     private final long instance;
-    private final List<AnnouncementFormat> formats;
+    private final List<Signer> signers;
     private final Surroundings surroundings;
     private final DiscoveredMembers members;
     private final System.Logger log;
@@ -29,7 +29,7 @@ final class AnnouncementReceiver {
     /// @param cluster the name of the cluster whose announcements are accepted
     /// @param self this member
     /// @param instance the instance number in this member's own announcements
-    /// @param formats verify signatures, one for each secret
+    /// @param signers verify signatures, one for each secret
     /// @param surroundings clocks
     /// @param members receives the authenticated members
     /// @param log receives a line for each newly discovered member
@@ -37,14 +37,14 @@ final class AnnouncementReceiver {
             String cluster,
             Peer self,
             long instance,
-            List<AnnouncementFormat> formats,
+            List<Signer> signers,
             Surroundings surroundings,
             DiscoveredMembers members,
             System.Logger log) {
         this.cluster = cluster;
         this.self = self;
         this.instance = instance;
-        this.formats = formats;
+        this.signers = signers;
         this.surroundings = surroundings;
         this.members = members;
         this.log = log;
@@ -60,7 +60,8 @@ final class AnnouncementReceiver {
         if (!announcement.cluster().equals(cluster)) {
             return Verdict.OTHER_CLUSTER; // checked first: it may use another secret
         }
-        if (formats.stream().noneMatch(it -> it.isSigned(datagram))) {
+        Optional<Signer> signer = signers.stream().filter(it -> it.isSigned(datagram)).findFirst();
+        if (signer.isEmpty()) {
             return Verdict.FORGED;
         }
         if (announcement.instance() == instance) {
@@ -69,7 +70,10 @@ final class AnnouncementReceiver {
         return switch (replays.check(announcement, surroundings.wallClock().millis())) {
             case REPLAYED -> Verdict.REPLAYED;
             case OUTSIDE_WINDOW -> Verdict.OUTSIDE_WINDOW;
-            case FRESH -> note(announcement.member());
+            case FRESH -> {
+                signer.get().heard(announcement);
+                yield note(announcement.member());
+            }
         };
     }
 

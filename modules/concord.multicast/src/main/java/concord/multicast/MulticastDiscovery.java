@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 
 /// Discovers members on one subnet, which announce themselves by UDP multicast once a second.
 ///
-/// Announcements are signed with `cluster.secret` (HMAC-SHA256) and each is accepted once, within
-/// 30 s of being sent, so an attacker cannot add an endpoint by forgery or replay. They are not
-/// encrypted. A member that is silent for 10 s expires.
+/// Announcements are signed with a key from `cluster.secret` (HMAC-SHA256) and each is accepted
+/// once, within 30 s of being sent, so an attacker cannot add an endpoint by forgery or replay.
+/// They are not encrypted. A member that is silent for 10 s expires.
 final class MulticastDiscovery implements Discovery {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -45,7 +45,7 @@ final class MulticastDiscovery implements Discovery {
     private final String cluster;
     private final Peer self;
     private final Surroundings surroundings;
-    private final List<AnnouncementFormat> formats;
+    private final List<Signer> signers;
     private final MulticastLink link;
     private final Selector selector;
     private final SelectionKey readable;
@@ -57,7 +57,7 @@ final class MulticastDiscovery implements Discovery {
 
     private final AtomicInteger unbrokenRounds = new AtomicInteger();
 
-    private long sequence;
+    private long sequence = Long.MIN_VALUE;
     private boolean failing;
 
     private volatile boolean closed;
@@ -74,7 +74,10 @@ final class MulticastDiscovery implements Discovery {
         this.cluster = cluster;
         this.self = self;
         this.surroundings = surroundings;
-        this.formats = secrets.stream().map(AnnouncementFormat::new).toList();
+        this.signers =
+                secrets.stream()
+                        .map(it -> new Signer(cluster, it, surroundings::nanoTime))
+                        .toList();
         this.link = link;
         this.selector = selector;
         this.readable = link.channel().register(selector, SelectionKey.OP_READ);
@@ -82,7 +85,7 @@ final class MulticastDiscovery implements Discovery {
         this.refusals = new RejectionLog(LOG, surroundings::nanoTime);
         this.receiver =
                 new AnnouncementReceiver(
-                        cluster, self, instance, formats, surroundings, members, LOG);
+                        cluster, self, instance, signers, surroundings, members, LOG);
         this.thread = Thread.ofPlatform().daemon().name("concord-multicast").unstarted(this::run);
     }
 
@@ -146,14 +149,14 @@ final class MulticastDiscovery implements Discovery {
     /// @return whether any interface has taken it
     private boolean send() {
         int sent = 0;
-        for (AnnouncementFormat format : formats) {
-            sent += link.send(() -> announcement(format));
+        for (Signer signer : signers) {
+            sent += link.send(() -> announcement(signer));
         }
         return sent > 0;
     }
 
-    private byte[] announcement(AnnouncementFormat format) {
-        return format.write(
+    private byte[] announcement(Signer signer) {
+        return signer.write(
                 new Announcement(
                         cluster, self, surroundings.wallClock().millis(), instance, sequence++));
     }

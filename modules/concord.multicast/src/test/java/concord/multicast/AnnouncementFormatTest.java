@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The announcement format is pinned, fully signed, and safe to parse for any input.
 class AnnouncementFormatTest {
@@ -27,24 +29,27 @@ class AnnouncementFormatTest {
                     0x0123_4567_89ab_cdefL,
                     42);
 
-    private final AnnouncementFormat format = new AnnouncementFormat("0123456789abcdef");
+    private final AnnouncementFormat format = AnnouncementFormat.bare("0123456789abcdef");
 
     /// Any change to the bytes needs a new version, so that members can tell the formats apart.
-    @Test
-    void theBytesArePinned() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {1, AnnouncementFormat.VERSION})
+    void theBytesArePinned(int version) throws IOException {
+        AnnouncementFormat pinned =
+                version == 1 ? format : AnnouncementFormat.derived("concord", "0123456789abcdef");
         byte[] golden =
                 HexFormat.of()
                         .parseHex(
                                 Files.readString(
                                                 Path.of(
                                                         "src/test/golden/announcement-format-"
-                                                                + AnnouncementFormat.VERSION
+                                                                + version
                                                                 + ".txt"))
                                         .strip());
         assertEquals(
-                HexFormat.of().formatHex(golden), HexFormat.of().formatHex(format.write(KNOWN)));
+                HexFormat.of().formatHex(golden), HexFormat.of().formatHex(pinned.write(KNOWN)));
         assertEquals(Optional.of(KNOWN), AnnouncementFormat.read(golden));
-        assertTrue(format.isSigned(golden));
+        assertTrue(pinned.isSigned(golden));
     }
 
     @Test
@@ -61,7 +66,7 @@ class AnnouncementFormatTest {
 
     @Test
     void anotherSecretSignsOtherwise() {
-        assertFalse(new AnnouncementFormat("0123456789abcdeg").isSigned(format.write(KNOWN)));
+        assertFalse(AnnouncementFormat.bare("0123456789abcdeg").isSigned(format.write(KNOWN)));
     }
 
     @Test
@@ -90,7 +95,7 @@ class AnnouncementFormatTest {
     @Test
     void anotherVersionIsNotRead() {
         byte[] datagram = format.write(KNOWN);
-        datagram[4] = 2;
+        datagram[4] = AnnouncementFormat.VERSION + 1;
         assertEquals(Optional.empty(), AnnouncementFormat.read(datagram));
     }
 

@@ -1,7 +1,9 @@
 package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
@@ -23,15 +25,16 @@ class AnnouncementReceiverTest {
     private static final Endpoint TWO = new Endpoint("10.0.0.2", 7000);
 
     private final HandClock clock = new HandClock();
-    private final AnnouncementFormat format = new AnnouncementFormat("0123456789abcdef");
+    private final AnnouncementFormat format = AnnouncementFormat.bare("0123456789abcdef");
     private final DiscoveredMembers members = new DiscoveredMembers(clock::nanoTime);
     private final RecordedLog log = new RecordedLog();
+    private final Signer signer = new Signer("concord", "0123456789abcdef", clock::nanoTime);
     private final AnnouncementReceiver receiver =
             new AnnouncementReceiver(
                     "concord",
                     new Peer("n1", ONE),
                     OWN_INSTANCE,
-                    List.of(format),
+                    List.of(signer),
                     clock,
                     members,
                     log);
@@ -47,8 +50,21 @@ class AnnouncementReceiverTest {
     }
 
     @Test
+    void neitherAnUpgradedMemberNorAReplayKeepsTheBareSecretInUse() {
+        byte[] old = format.write(from("n2", TWO));
+        assertEquals(Verdict.ACCEPTED, receiver.receive(old));
+        assertTrue(format.isSigned(signer.write(from("n1", ONE))));
+
+        clock.pass(DiscoveredMembers.SILENCE);
+        sequence = Long.MIN_VALUE;
+        assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n3", TWO))));
+        assertEquals(Verdict.REPLAYED, receiver.receive(old));
+        assertFalse(format.isSigned(signer.write(from("n1", ONE))));
+    }
+
+    @Test
     void aForgedAnnouncementIsRefused() {
-        byte[] forged = new AnnouncementFormat("fedcba9876543210").write(from("n2", TWO));
+        byte[] forged = AnnouncementFormat.bare("fedcba9876543210").write(from("n2", TWO));
         assertRefused(Verdict.FORGED, forged);
     }
 
@@ -70,7 +86,7 @@ class AnnouncementReceiverTest {
                 new Announcement("other", new Peer("n2", TWO), clock.millis(), OTHER_INSTANCE, 0);
         assertRefused(Verdict.OTHER_CLUSTER, format.write(other));
         assertRefused(
-                Verdict.OTHER_CLUSTER, new AnnouncementFormat("fedcba9876543210").write(other));
+                Verdict.OTHER_CLUSTER, AnnouncementFormat.bare("fedcba9876543210").write(other));
     }
 
     @Test

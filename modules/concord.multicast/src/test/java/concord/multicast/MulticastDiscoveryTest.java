@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -92,7 +93,7 @@ class MulticastDiscoveryTest {
 
     @Test
     void aRecordedDatagramIsRefused() throws IOException {
-        AnnouncementFormat format = new AnnouncementFormat(SECRET);
+        AnnouncementFormat format = AnnouncementFormat.bare(SECRET);
         try (Discovery one = open("n1", ONE, SECRET);
                 MulticastLink link = MulticastLink.open(group)) {
             byte[] recorded = format.write(announcement("n2", TWO, 1));
@@ -112,7 +113,7 @@ class MulticastDiscoveryTest {
         long seed = Long.getLong("seed", new SplittableRandom().nextLong(1_000_000));
         System.out.println("Damaged datagrams begin with -Dseed=" + seed);
         RandomGenerator random = new SplittableRandom(seed);
-        AnnouncementFormat format = new AnnouncementFormat(SECRET);
+        AnnouncementFormat format = AnnouncementFormat.bare(SECRET);
         try (Discovery one = open("n1", ONE, SECRET);
                 MulticastLink link = MulticastLink.open(group)) {
             for (int i = 0; i < 500; i++) {
@@ -129,6 +130,43 @@ class MulticastDiscoveryTest {
             });
             assertEquals(Set.of(ONE, THREE), one.endpoints());
         }
+    }
+
+    @Test
+    void theBareSecretSignsOnlyWhileAMemberOfVersion1IsHeard() throws IOException {
+        AnnouncementFormat old = AnnouncementFormat.bare(SECRET);
+        try (MulticastLink link = MulticastLink.open(group);
+                Discovery one = open("n1", ONE, SECRET)) {
+            assertFalse(old.isSigned(next(link)));
+
+            link.send(() -> old.write(announcement("n2", TWO, 1)));
+            await(() -> old.isSigned(next(link)));
+            assertEquals(Set.of(ONE, TWO), one.endpoints());
+
+            clock.pass(DiscoveredMembers.SILENCE.plusNanos(1));
+            await(() -> !old.isSigned(next(link)));
+        }
+    }
+
+    /// Waits for an announcement of `n1`.
+    private static byte[] next(MulticastLink link) {
+        List<byte[]> found = new ArrayList<>();
+        await(() -> {
+            try {
+                link.receive()
+                        .filter(it ->
+                                AnnouncementFormat.read(it)
+                                        .orElseThrow()
+                                        .member()
+                                        .id()
+                                        .equals("n1"))
+                        .ifPresent(found::add);
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+            return !found.isEmpty();
+        });
+        return found.getFirst();
     }
 
     @Test
