@@ -11,7 +11,9 @@ import concord.core.auth.AccessRoles;
 import concord.core.auth.Tokens;
 import concord.core.face.AccessFace;
 import concord.core.request.Context;
+import concord.core.value.SecretText;
 import concord.proto.Members;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -155,8 +157,23 @@ public final class Client implements AutoCloseable {
                         "token is empty or contains spaces or non-ASCII characters; pass it exactly"
                                 + " as it was issued");
             }
+            // Not refused: a cluster may have such a root token, and it takes that to revoke it.
+            SecretText.placeholder("The client's token", secret)
+                    .ifPresent(it ->
+                            System.getLogger("concord")
+                                    .log(
+                                            Level.WARNING,
+                                            it + ". Pass the token itself, or name its file."));
             token = Optional.of(secret);
             return this;
+        }
+
+        /// Reads the access token from a file, once.
+        ///
+        /// @throws ConcordException.OpenFailed if the file is unreadable or empty
+        /// @throws ConcordException.InvalidRequest if the token is malformed
+        public Builder tokenFile(Path file) {
+            return token(SecretText.read("the client's token", file));
         }
 
         /// Trusts only server certificates signed by a CA in this PEM file. If the file changes, it

@@ -90,6 +90,15 @@ public final class ClusterSettings {
                     "The former cluster.secret, which stays valid while the members restart with"
                             + " a new one.");
 
+    /// `cluster.secret-file`: a file in place of [#SECRET].
+    public static final Setting<Path> SECRET_FILE =
+            Setting.optionalPath("cluster.secret-file", "A file that holds cluster.secret.");
+
+    /// `cluster.previous-secret-file`: a file in place of [#PREVIOUS_SECRET].
+    public static final Setting<Path> PREVIOUS_SECRET_FILE =
+            Setting.optionalPath(
+                    "cluster.previous-secret-file", "A file that holds cluster.previous-secret.");
+
     /// `cluster.bootstrap-expect`: how many members form the cluster.
     public static final Setting<Integer> BOOTSTRAP_EXPECT =
             Setting.number(

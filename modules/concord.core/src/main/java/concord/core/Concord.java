@@ -65,6 +65,7 @@ public final class Concord implements AutoCloseable {
         long start = System.nanoTime();
         this.settings = settings;
         this.observers = observers;
+        settings.warnOfEmptyValues();
         this.member = new LocalMember(settings, observers, surroundings, directory, engineMaker);
         this.store = member.access().store();
         this.cluster = member.access().cluster();

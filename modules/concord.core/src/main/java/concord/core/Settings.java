@@ -316,6 +316,22 @@ public final class Settings {
         return values.containsKey(setting.name());
     }
 
+    /// Warns of empty text that turns TLS or the cluster off. An unset variable in a script or a
+    /// template leaves such text.
+    void warnOfEmptyValues() {
+        new TreeMap<>(values)
+                .forEach((name, value) -> {
+                    if (value.toString().isEmpty()
+                            && name.matches("(.*\\.)?tls\\..*|cluster\\.(members|secret)")) {
+                        System.getLogger("concord")
+                                .log(
+                                        System.Logger.Level.WARNING,
+                                        name
+                                                + " is set to empty text, which turns it off. Check for an unset variable, or remove the setting.");
+                    }
+                });
+    }
+
     /// Returns the effective backup directory.
     public Path backupDirectory() {
         Path chosen = get(BACKUP_DIR);

@@ -12,6 +12,7 @@ import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
 import concord.raft.config.ClusterName;
+import concord.raft.config.ClusterSecrets;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
@@ -49,7 +50,7 @@ public final class RaftEngineProvider implements EngineProvider {
         Path root = settings.get(Settings.DATA_DIR);
         try {
             RestoredDirectory.requireFitting(settings);
-            Settings named = ClusterName.complete(settings);
+            Settings named = ClusterName.complete(ClusterSecrets.read(settings));
             return settings.get(ClusterSettings.AUTOPILOT)
                     ? OwnIdentity.complete(named, DataDirectory.owner(root))
                     : named;
@@ -69,9 +70,10 @@ public final class RaftEngineProvider implements EngineProvider {
                         settings.get(Settings.CLUSTER_NAME));
         @Nullable RaftEngine engine = null;
         try {
+            Settings checked = ClusterSecrets.checked(settings, directory);
             engine =
                     new RaftEngine(
-                            directory.withStoredLimits(StoredCluster.resume(settings, directory)),
+                            directory.withStoredLimits(StoredCluster.resume(checked, directory)),
                             new Capabilities(
                                     machine.commandFormat(),
                                     settings.get(Settings.VALUE_MAX_BYTES),

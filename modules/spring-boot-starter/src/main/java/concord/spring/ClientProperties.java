@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// The `concord.client` properties, for using remote servers instead of an embedded member.
@@ -17,6 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param certificate the client certificate for mutual TLS, in PEM
 /// @param key its private key, in PEM
 /// @param timeout the timeout of an operation
+/// @param tokenFile a file that holds the token
 @ConfigurationProperties(prefix = ClientProperties.PREFIX, ignoreUnknownFields = false)
 public record ClientProperties(
         @DefaultValue List<String> endpoints,
@@ -24,9 +26,25 @@ public record ClientProperties(
         @Nullable Path authority,
         @Nullable Path certificate,
         @Nullable Path key,
-        @DefaultValue("5s") Duration timeout) {
+        @DefaultValue("5s") Duration timeout,
+        @Nullable Path tokenFile) {
 
     static final String PREFIX = "concord.client";
+
+    /// Called by Spring.
+    @ConstructorBinding
+    public ClientProperties {}
+
+    /// Properties without a token file.
+    public ClientProperties(
+            List<String> endpoints,
+            @Nullable String token,
+            @Nullable Path authority,
+            @Nullable Path certificate,
+            @Nullable Path key,
+            Duration timeout) {
+        this(endpoints, token, authority, certificate, key, timeout, null);
+    }
 
     Client connect() {
         if (endpoints.isEmpty()) {
@@ -39,7 +57,13 @@ public record ClientProperties(
                     "concord.client.certificate and concord.client.key must be set together");
         }
         Client.Builder client = Client.builder(String.join(",", endpoints)).timeout(timeout);
-        if (token != null) {
+        if (tokenFile != null) {
+            if (token != null && !token.isBlank()) {
+                throw new ConcordException.InvalidRequest(
+                        "both concord.client.token and concord.client.token-file are set; remove one");
+            }
+            client.tokenFile(tokenFile);
+        } else if (token != null) {
             client.token(token);
         }
         if (authority != null) {

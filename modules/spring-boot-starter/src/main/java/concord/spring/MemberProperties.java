@@ -1,6 +1,7 @@
 package concord.spring;
 
 import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
@@ -9,15 +10,23 @@ import concord.core.Settings;
 import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.core.spi.Typed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /// Opens the member that the application properties prefixed with `concord.` describe.
 final class MemberProperties {
@@ -90,7 +99,7 @@ final class MemberProperties {
     /// @throws concord.core.ConcordException.InvalidRequest if a setting is unknown or invalid
     static Settings of(Environment environment) {
         Map<String, String> texts = new TreeMap<>();
-        Binder binder = Binder.get(environment);
+        Binder binder = withoutEmptyVariables(environment);
         List<ConfigurationPropertyName> known =
                 Settings.known().stream().map(setting -> name(setting.name())).toList();
         for (Setting<?> setting : Settings.known()) {
@@ -100,6 +109,35 @@ final class MemberProperties {
         }
         unknown(environment, known).forEach(name -> texts.put(name, ""));
         return Settings.parse(texts);
+    }
+
+    /// In Spring, an empty variable overrides a file, which would turn TLS or the cluster off.
+    private static Binder withoutEmptyVariables(Environment environment) {
+        List<ConfigurationPropertySource> sources = new ArrayList<>();
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource) {
+                List<ConfigurationPropertyName> names =
+                        Settings.known().stream()
+                                .map(it -> name(it.name()))
+                                .filter(it -> isEmpty(source.getConfigurationProperty(it)))
+                                .toList();
+                for (ConfigurationPropertyName name : names) {
+                    System.getLogger("concord")
+                            .log(
+                                    WARNING,
+                                    "The variable for {0} is empty, so it counts as unset.",
+                                    name);
+                }
+                sources.add(names.isEmpty() ? source : source.filter(it -> !names.contains(it)));
+            } else {
+                sources.add(source);
+            }
+        }
+        return new Binder(sources, new PropertySourcesPlaceholdersResolver(environment));
+    }
+
+    private static boolean isEmpty(@Nullable ConfigurationProperty property) {
+        return property != null && Typed.text(property.getValue().toString()).isEmpty();
     }
 
     private static ConfigurationPropertyName name(String setting) {

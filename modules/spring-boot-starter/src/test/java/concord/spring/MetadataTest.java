@@ -43,6 +43,7 @@ class MetadataTest {
                 "Servers to use instead of a member in the application.",
                 "");
         add(all, "concord.client.token", text, "The token that authenticates the client.", "");
+        add(all, "concord.client.token-file", file, "A file that holds that token.", "");
         add(
                 all,
                 "concord.client.authority",

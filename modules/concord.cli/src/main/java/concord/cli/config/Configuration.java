@@ -3,6 +3,7 @@ package concord.cli.config;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.spi.Typed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A server's layered configuration. Each layer overrides the defaults and the earlier layers.
 ///
@@ -30,6 +32,7 @@ public final class Configuration {
                     "CONCORD_KEY",
                     "CONCORD_TIMEOUT",
                     "CONCORD_ROOT_TOKEN",
+                    "CONCORD_ROOT_TOKEN_FILE",
                     "CONCORD_JAVA_OPTS");
 
     /// The service link variables that Kubernetes injects for a service named `concord` or
@@ -72,7 +75,7 @@ public final class Configuration {
                         return;
                     }
                     if (setting != null) {
-                        if (!isUnset(setting, text)) {
+                        if (!Typed.text(text).isEmpty()) {
                             give(variable, setting.name(), text);
                         }
                     } else if (mustBeSetting(variable)) {
@@ -85,17 +88,17 @@ public final class Configuration {
         return this;
     }
 
-    /// Whether a variable is empty although its setting needs a value, as when `${HOST}` is unset.
-    private static boolean isUnset(Setting<?> setting, String text) {
-        if (!text.isBlank()) {
-            return false;
-        }
-        try {
-            var _ = setting.parse(text);
-            return false;
-        } catch (ConcordException.InvalidRequest e) {
-            return true;
-        }
+    /// Returns a warning for each empty variable of a setting, as `${HOST}` leaves when it is
+    /// unset.
+    public static List<String> emptyVariables(
+            List<Setting<?>> known, Map<String, String> environment) {
+        return Stream.concat(
+                        known.stream().map(Setting::environmentVariable),
+                        Stream.of(
+                                "CONCORD_CONFIG", "CONCORD_ROOT_TOKEN", "CONCORD_ROOT_TOKEN_FILE"))
+                .filter(it -> Typed.text(environment.getOrDefault(it, "unset")).isEmpty())
+                .map(it -> it + " is empty, so it counts as unset")
+                .toList();
     }
 
     private static boolean mustBeSetting(String variable) {

@@ -99,6 +99,7 @@ public final class SettingOptions {
         List<String> warnings =
                 new ArrayList<>(ConfigurationFile.warnings(named(spec), environment, directory));
         warnings.addAll(UnusedSettings.warnings(known, settings));
+        warnings.addAll(Configuration.emptyVariables(known, environment));
         return warnings;
     }
 

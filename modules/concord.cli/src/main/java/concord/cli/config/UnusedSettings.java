@@ -54,7 +54,9 @@ final class UnusedSettings {
     /// The autopilot uses the secret with every kind of discovery.
     private static final Feature SECRET =
             new Feature(
-                    "cluster\\.(previous-)?secret", "cluster.discovery", List.of("static", "dns"));
+                    "cluster\\.(previous-)?secret(-file)?",
+                    "cluster.discovery",
+                    List.of("static", "dns"));
 
     /// `etcd.urls` turns it on too.
     private static final Feature ETCD = new Feature("etcd\\..*", "etcd.port", List.of("off"));

@@ -15,6 +15,7 @@ import concord.core.ConcordException;
 import concord.core.DeleteRange;
 import concord.core.Range;
 import concord.core.Txn;
+import concord.core.value.SecretText;
 import concord.tls.ClientTls;
 import concord.tls.TlsFile;
 import java.io.IOException;
@@ -36,9 +37,11 @@ final class EtcdImport {
     private static final String CERT = "--etcd-cert";
     private static final String KEY = "--etcd-key";
     private static final String PASSWORD = "ETCDCTL_PASSWORD";
+    private static final String PASSWORD_FILE = "--etcd-password-file";
 
     /// The options that need [#FROM].
-    static final List<String> OPTIONS = List.of(FOLLOW, REPLACE, USER, CA, CERT, KEY);
+    static final List<String> OPTIONS =
+            List.of(FOLLOW, REPLACE, USER, PASSWORD_FILE, CA, CERT, KEY);
 
     private final Call call;
     private final boolean dryRun;
@@ -54,6 +57,7 @@ final class EtcdImport {
                 .flag(FOLLOW, "Keeps applying etcd's changes. Ctrl+C catches up and ends.")
                 .flag(REPLACE, "First deletes Concord's keys: all, or those with --prefix.")
                 .option(USER, "NAME", "User of etcd, with the password in " + PASSWORD + ".")
+                .option(PASSWORD_FILE, "FILE", "File with that password.")
                 .option(CA, "FILE", "CA certificates (PEM) to verify etcd with.")
                 .option(CERT, "FILE", "Client certificate (PEM) for etcd.")
                 .option(KEY, "FILE", "Private key (PEM) of that certificate.");
@@ -213,9 +217,18 @@ final class EtcdImport {
                 .map(user -> {
                     String[] parts = user.split(":", 2);
                     String password =
-                            parts.length == 2 ? parts[1] : call.shell().environment().get(PASSWORD);
+                            parts.length == 2
+                                    ? parts[1]
+                                    : call.file(PASSWORD_FILE)
+                                            .map(file -> SecretText.read(PASSWORD_FILE, file))
+                                            .orElse(call.shell().environment().get(PASSWORD));
                     if (password == null) {
-                        throw new UsageException(USER + " needs a password; set " + PASSWORD);
+                        throw new UsageException(
+                                USER
+                                        + " needs a password; set "
+                                        + PASSWORD
+                                        + " or "
+                                        + PASSWORD_FILE);
                     }
                     return new Gateway.Login(parts[0], password);
                 });

@@ -128,7 +128,8 @@ public final class EtcdCommand implements Callable<Integer> {
         Flags flags = new Flags(arguments).complete(environment);
         boolean isForced = flags.isOn("force-new-cluster");
         Settings settings = settings(flags, mayGrow);
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(flags.emptyWarnings());
+        warnings.addAll(Configuration.emptyVariables(Settings.known(), environment));
         if (!flags.ignored().isEmpty()) {
             warnings.add(
                     "These options of etcd have no effect on this member: "

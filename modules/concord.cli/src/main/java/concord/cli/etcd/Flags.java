@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The flags of one invocation. Remembers which were read, so that the rest can be reported as
@@ -22,12 +24,18 @@ final class Flags {
 
     private static final String VARIABLE_PREFIX = "ETCD_";
 
+    /// The flags without which a member is standalone, or admits more callers.
+    private static final Pattern GUARDING =
+            Pattern.compile(
+                    "initial-cluster(-state)?|config-file|.*(trusted-ca-file|cert-auth|cert-allowed-.*)");
+
     /// @param origin the flag, variable or line as the user knows it
     private record Given(String origin, String text) {}
 
     private final Map<String, Given> given = new TreeMap<>();
     private final Set<String> read = new HashSet<>();
     private final List<String> skipped = new ArrayList<>();
+    private final Set<String> empty = new TreeSet<>();
     private final Set<String> faults = new LinkedHashSet<>();
 
     /// Parses a command line. The last of a repeated flag applies.
@@ -73,14 +81,30 @@ final class Flags {
     /// Adds the `ETCD_…` variables, which flags override. As in etcd, a configuration file replaces
     /// both, and unknown variables and keys are not errors.
     Flags complete(Map<String, String> environment) {
+        given.forEach((name, flag) -> noteIfEmpty(name, flag.origin(), flag.text()));
         environment.forEach((variable, text) -> {
-            if (variable.startsWith(VARIABLE_PREFIX) && !text.isEmpty()) {
-                String name = variable.substring(VARIABLE_PREFIX.length()).replace('_', '-');
-                offer(FlagNames.canonical(name.toLowerCase(Locale.ROOT)), variable, text);
+            if (variable.startsWith(VARIABLE_PREFIX)) {
+                String words = variable.substring(VARIABLE_PREFIX.length()).replace('_', '-');
+                String name = FlagNames.canonical(words.toLowerCase(Locale.ROOT));
+                noteIfEmpty(name, variable, text);
+                if (!text.isEmpty()) {
+                    offer(name, variable, text);
+                }
             }
         });
         value("config-file", Path::of).ifPresent(this::replaceWith);
         return this;
+    }
+
+    private void noteIfEmpty(String name, String origin, String text) {
+        if (text.isEmpty() && GUARDING.matcher(name).matches()) {
+            empty.add(origin + " is empty, so it counts as unset");
+        }
+    }
+
+    /// Returns a warning for each flag and variable whose empty text may be a dangerous accident.
+    List<String> emptyWarnings() {
+        return List.copyOf(empty);
     }
 
     private void replaceWith(Path file) {

@@ -119,6 +119,21 @@ class ConfigurationTest {
         }
 
         @Test
+        void anEmptyVariableDoesNotClearASetting() throws IOException {
+            configuration
+                    .file(yaml("cluster.members: n1@a:1\nhttp.host: a"))
+                    .environment(
+                            Map.of("CONCORD_CLUSTER_MEMBERS", "", "CONCORD_HTTP_HOST", "\"\"\r"));
+
+            assertEquals("n1@a:1", configuration.settings().get(MEMBERS));
+            assertEquals("a", configuration.settings().get(HOST));
+            assertEquals(
+                    List.of("CONCORD_CLUSTER_MEMBERS is empty, so it counts as unset"),
+                    Configuration.emptyVariables(
+                            List.of(HOST, MEMBERS), Map.of("CONCORD_CLUSTER_MEMBERS", "")));
+        }
+
+        @Test
         void anEmptyVariableIsIgnoredWhereAValueIsRequired() throws IOException {
             configuration
                     .file(yaml("http.port: 4001"))

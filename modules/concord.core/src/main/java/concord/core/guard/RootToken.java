@@ -9,7 +9,10 @@ import concord.core.request.Context;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.store.LocalTokens;
+import concord.core.value.SecretText;
 import concord.core.value.TokenHash;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,10 +66,30 @@ public final class RootToken implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("concord-root-token").start(this::run);
     }
 
-    /// Validates the length and characters of an operator-supplied secret.
+    /// Validates an operator-supplied secret, and returns it unless it is a placeholder. A member
+    /// that has run before only warns of one, so that it gets through an upgrade.
     ///
+    /// @param directory the data directory, before the engine has recorded a cluster in a new one
     /// @throws ConcordException.OpenFailed if it is invalid
-    public static void check(String secret) {
+    public static Optional<String> checked(String secret, Optional<Path> directory) {
+        Optional<String> placeholder = SecretText.placeholder("CONCORD_ROOT_TOKEN", secret);
+        if (placeholder.isEmpty()) {
+            requireAllowed(secret);
+            return Optional.of(secret);
+        }
+        String advice =
+                placeholder.get()
+                        + ". Set it to the output of 'openssl rand -hex 32', or name a file in"
+                        + " CONCORD_ROOT_TOKEN_FILE. If the cluster has this token already, create"
+                        + " another admin token and revoke this one";
+        if (directory.filter(it -> Files.exists(it.resolve("cluster"))).isEmpty()) {
+            throw new ConcordException.OpenFailed(advice);
+        }
+        System.getLogger("concord").log(System.Logger.Level.WARNING, "INSECURE: " + advice + ".");
+        return Optional.empty();
+    }
+
+    private static void requireAllowed(String secret) {
         if (!ALLOWED.matcher(secret).matches()) {
             throw new ConcordException.OpenFailed(
                     "CONCORD_ROOT_TOKEN has "

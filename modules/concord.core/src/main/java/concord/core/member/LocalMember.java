@@ -92,8 +92,10 @@ public final class LocalMember implements AutoCloseable {
             Optional<Path> directory,
             EngineMaker engineMaker) {
         boolean auth = settings.get(Settings.AUTH_ENABLED);
-        Optional<String> chosen = auth ? surroundings.rootToken() : Optional.empty();
-        chosen.ifPresent(RootToken::check);
+        Optional<String> chosen =
+                auth
+                        ? surroundings.rootToken().flatMap(it -> RootToken.checked(it, directory))
+                        : Optional.empty();
         this.settings = settings;
         this.observers = observers;
         this.machine = new StoreMachine();

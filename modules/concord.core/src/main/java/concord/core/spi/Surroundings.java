@@ -1,5 +1,6 @@
 package concord.core.spi;
 
+import concord.core.value.SecretText;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ public interface Surroundings {
 
     /// Returns the secret of the root token, if the operator supplied one.
     default Optional<String> rootToken() {
-        return Optional.ofNullable(System.getenv("CONCORD_ROOT_TOKEN")).map(Typed::text);
+        return SecretText.ofVariable("CONCORD_ROOT_TOKEN", System.getenv());
     }
 
     /// Returns the application's own discovery of members, if it has passed one.
