@@ -27,9 +27,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,18 +51,31 @@ public final class SnapshotReader implements EtcdReader {
     public SnapshotReader() {}
 
     @Override
-    public Summary read(Path path, boolean needsChecksum, Content content) throws IOException {
+    public Summary read(Path path, boolean needsChecksum, boolean skipsLongKeys, Content content)
+            throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             BoltFile database = new BoltFile(file);
             verify(database, file.size(), needsChecksum);
             content.attribute(Accounts.ATTRIBUTE, accounts(database));
-            Changes changes = new Changes(leases(database, content));
+            List<String> warnings = new ArrayList<>();
+            Changes changes = new Changes(leases(database, content, warnings));
             database.forEach("meta", changes::noteCompaction);
             database.forEach("key", changes::note);
+            List<String> tooLong = changes.dropLongKeys();
+            if (!tooLong.isEmpty() && !skipsLongKeys) {
+                throw new ConcordException.Damaged(
+                        "it has keys that are too long. Rename them in etcd and save a new snapshot, or leave them out with --skip-long-keys:\n"
+                                + String.join("\n", tooLong));
+            }
+            tooLong.forEach(it -> warnings.add("skipped: " + it));
             database.forEach(
                     "key", (id, change) -> changes.live(id, change).ifPresent(content::entry));
             return new Summary(
-                    hash(database), changes.revision, changes.newest.size(), database.bytes());
+                    hash(database),
+                    changes.revision,
+                    changes.newest.size(),
+                    database.bytes(),
+                    warnings);
         } catch (InvalidProtocolBufferException e) {
             throw BoltFile.damaged("a record is damaged");
         }
@@ -122,7 +137,11 @@ public final class SnapshotReader implements EtcdReader {
                 (name, value) -> {
                     UserRecord user = UserRecord.parseFrom(value);
                     require(user.getNameBytes().equals(name), "a user is damaged");
-                    requireLength("user name", name, Token.NAME_MAX_BYTES);
+                    if (name.size() > Token.NAME_MAX_BYTES) {
+                        throw new ConcordException.Damaged(
+                                tooLong("user name", name, Token.NAME_MAX_BYTES)
+                                        + "; rename it in etcd, and save a new snapshot");
+                    }
                     accounts.putUsers(user.getName(), stored(user));
                 });
         return Attribute.UNSET.next(accounts.build().toByteArray(), accounts.getEnabled());
@@ -140,7 +159,8 @@ public final class SnapshotReader implements EtcdReader {
         return stored.build();
     }
 
-    private static Set<Long> leases(BoltFile database, Content content) throws IOException {
+    private static Set<Long> leases(BoltFile database, Content content, List<String> warnings)
+            throws IOException {
         Set<Long> ids = new HashSet<>();
         database.forEach(
                 "lease",
@@ -151,6 +171,11 @@ public final class SnapshotReader implements EtcdReader {
                             "a lease is damaged");
                     long ttl =
                             Math.clamp(lease.getTtlSeconds(), 1, Lifetime.LONGEST_TTL.toSeconds());
+                    if (ttl < lease.getTtlSeconds()) {
+                        warnings.add(
+                                "the TTL of lease %x is shortened from %s s to %s s, the longest possible"
+                                        .formatted(lease.getId(), lease.getTtlSeconds(), ttl));
+                    }
                     long left =
                             lease.getLeftSeconds() > 0
                                     ? Math.min(lease.getLeftSeconds(), ttl)
@@ -200,13 +225,21 @@ public final class SnapshotReader implements EtcdReader {
             }
         }
 
+        /// Forgets the keys that a store cannot hold, and describes them.
+        List<String> dropLongKeys() {
+            List<ByteString> keys =
+                    newest.keySet().stream().filter(it -> it.size() > Key.MAX_BYTES).toList();
+            keys.forEach(newest::remove);
+            return keys.stream().map(it -> tooLong("key", it, Key.MAX_BYTES)).sorted().toList();
+        }
+
         /// As in etcd, a key whose lease is missing stays for good.
         Optional<Entry> live(ByteString id, ByteString value) throws IOException {
             KeyValue change = KeyValue.parseFrom(value);
             if (!id.equals(newest.get(change.getKey()))) {
                 return Optional.empty();
             }
-            requireLength("key", change.getKey(), Key.MAX_BYTES);
+
             long lease = change.getLease();
             return Optional.of(
                     new Entry(
@@ -228,12 +261,8 @@ public final class SnapshotReader implements EtcdReader {
         return bytes.asReadOnlyByteBuffer().getLong();
     }
 
-    private static void requireLength(String what, ByteString name, int maxBytes) {
-        if (name.size() > maxBytes) {
-            throw new ConcordException.Damaged(
-                    "the %s '%.80s…' has %s bytes, over the limit of %s; rename it in etcd, and save a new snapshot"
-                            .formatted(
-                                    what, Typed.shown(name.toStringUtf8()), name.size(), maxBytes));
-        }
+    private static String tooLong(String what, ByteString name, int maxBytes) {
+        return "the %s '%s' has %s bytes, over the limit of %s"
+                .formatted(what, Typed.shown(name.toStringUtf8()), name.size(), maxBytes);
     }
 }

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// `--force-new-cluster`, which acts once. Left in a unit file, it would otherwise split the
-/// cluster whenever this member starts before the others.
+/// cluster whenever this member starts before the others. The etcd port's probes name the mark
+/// while there is no leader.
 final class ForcedStart {
 
     private ForcedStart() {}
@@ -47,6 +48,6 @@ final class ForcedStart {
         Files.writeString(
                 mark, "--force-new-cluster\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
         return Optional.of(
-                "This member is a cluster of one, and writes that only others had are lost. Remove --force-new-cluster, then add members with empty data directories.");
+                "This member is a cluster of one, and writes that only others had are lost. Restart it once without --force-new-cluster, or the flag will have no effect the next time. Then add members with empty data directories.");
     }
 }

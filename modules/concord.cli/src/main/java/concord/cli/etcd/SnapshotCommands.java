@@ -33,6 +33,7 @@ public final class SnapshotCommands {
     private static final String TOKEN = "--initial-cluster-token";
     private static final String PEER_URLS = "--initial-advertise-peer-urls";
     private static final String SKIP_HASH = "--skip-hash-check";
+    private static final String SKIP_LONG = "--skip-long-keys";
     private static final String BUMP = "--bump-revision";
     private static final List<String> FORMS = List.of("simple", "table", "json", "fields");
 
@@ -71,6 +72,7 @@ public final class SnapshotCommands {
 
     private static CommandSpec spec(Command command, Command.Body body) {
         return command.parameter(FILE, "A snapshot of etcd, or a backup or snapshot of Concord.")
+                .flag(SKIP_LONG, "Leaves out etcd's keys of over 1024 bytes, and names them.")
                 .runs(call -> {
                     try {
                         return body.run(call);
@@ -97,6 +99,7 @@ public final class SnapshotCommands {
         try (var _ = new ElapsedTimeDisplay(call.shell().terminal(), "check")) {
             summary = file(call).status();
         }
+        summary.warnings().forEach(call.shell().terminal()::complain);
         print(call, form, summary);
         return ExitCode.OK;
     }
@@ -108,6 +111,7 @@ public final class SnapshotCommands {
         try (var _ = new ElapsedTimeDisplay(call.shell().terminal(), "restore")) {
             summary = file(call).restore(settings, !call.flag(SKIP_HASH));
         }
+        summary.warnings().forEach(call.shell().terminal()::complain);
         if (form.equals("simple")) {
             call.answer()
                     .line(
@@ -123,12 +127,14 @@ public final class SnapshotCommands {
     }
 
     private static SnapshotFile file(Call call) {
-        return new SnapshotFile(call.shell().file(call.parameter(FILE)));
+        return new SnapshotFile(call.shell().file(call.parameter(FILE)), call.flag(SKIP_LONG));
     }
 
     private static Settings settings(Call call) {
-        String name = call.option(NAME).orElse("default");
-        String directory = call.option(DATA_DIR).filter(it -> !it.isEmpty()).orElse(name + ".etcd");
+        String given = call.option(NAME).orElse("default");
+        String name = Translation.memberName(given);
+        String directory =
+                call.option(DATA_DIR).filter(it -> !it.isEmpty()).orElse(given + ".etcd");
         Configuration configuration = new Configuration(Settings.known());
         configuration.give(NAME, "node.id", name);
         configuration.give(DATA_DIR, "data.dir", call.shell().file(directory).toString());
@@ -150,7 +156,7 @@ public final class SnapshotCommands {
                 parse(
                         CLUSTER,
                         call.option(CLUSTER).orElse(name + "=" + own.getFirst()),
-                        Translation::members);
+                        it -> Translation.members(it, false));
         String listed = members.get(name);
         if (listed == null) {
             throw new UsageException(CLUSTER + " has no member named " + name + "; check " + NAME);

@@ -55,14 +55,16 @@ final class Translation {
     }
 
     private void member(boolean mayGrow) {
-        String name = flags.text("name").orElse("default");
+        String given = flags.text("name").orElse("default");
+        String name = memberName(given);
         set("name", "node.id", name);
-        set("data-dir", "data.dir", flags.text("data-dir").orElse(name + ".etcd"));
+        set("data-dir", "data.dir", flags.text("data-dir").orElse(given + ".etcd"));
         String token = flags.text("initial-cluster-token").orElse("etcd-cluster");
         set("initial-cluster-token", "cluster.name", clusterName(token));
         map("initial-cluster-state", "cluster.join-only", it -> "" + it.equals("existing"));
+        boolean joins = flags.text("initial-cluster-state").orElse("").equals("existing");
         Map<String, String> members =
-                flags.value("initial-cluster", Translation::members).orElse(Map.of());
+                flags.value("initial-cluster", it -> members(it, joins)).orElse(Map.of());
         if (!members.isEmpty() && !members.containsKey(name)) {
             flags.refuse("initial-cluster", "has no member named " + name + "; check --name");
         }
@@ -86,16 +88,30 @@ final class Translation {
                 : UUID.nameUUIDFromBytes(token.getBytes(UTF_8)).toString();
     }
 
+    /// A host name can be longer than a `node.id`, so a hash takes the place of its end.
+    static String memberName(String name) {
+        return name.length() <= 63
+                ? name
+                : "%.54s-%.8s".formatted(name, UUID.nameUUIDFromBytes(name.getBytes(UTF_8)));
+    }
+
     /// Returns the first URL of each member.
-    static Map<String, String> members(String text) {
+    ///
+    /// @param joins whether to skip members without a name, as etcdctl prints those that have yet
+    ///   to start
+    static Map<String, String> members(String text, boolean joins) {
         Map<String, String> members = new LinkedHashMap<>();
         for (String member : text.split(",", -1)) {
             String[] parts = member.strip().split("=", 2);
             if (parts.length == 2) {
-                members.putIfAbsent(parts[0], parts[1]);
+                members.putIfAbsent(memberName(parts[0]), parts[1]);
             } else if (!member.isBlank()) {
                 throw new IllegalArgumentException("expected NAME=URL,NAME=URL");
             }
+        }
+        if (members.remove("") != null && !joins) {
+            throw new IllegalArgumentException(
+                    "it has a URL without a name; expected NAME=URL,NAME=URL");
         }
         return members;
     }

@@ -228,4 +228,25 @@ class TranslationTest {
         assertRefused(flags, "no member to join");
         translate("--initial-cluster-state existing", Map.of()).assertHas("cluster.join-only=true");
     }
+
+    @Test
+    void onlyAJoiningMemberSkipsTheMembersThatHaveNoNameYet() {
+        String line =
+                "--name=c --initial-cluster==http://b:1,a=http://a:1,=http://d:1,c=http://c:1";
+        translate(line + " --initial-cluster-state=existing", Map.of())
+                .assertHas("cluster.members=a@a:1,c@c:1");
+        assertRefused(translate(line, Map.of()).flags(), "has a URL without a name");
+    }
+
+    @Test
+    void longNamesAreShortenedAndStayDistinct() {
+        String line =
+                "--name=%1$sa --initial-cluster=%1$sa=http://a:1,%1$sb=http://b:1"
+                        .formatted("h".repeat(252));
+        Translated translated = translate(line, Map.of());
+        String name = translated.settings().getOrDefault("node.id", "");
+        assertEquals(63, name.length());
+        String members = translated.settings().getOrDefault("cluster.members", "");
+        assertTrue(members.matches(name + "@a:1,(?!" + name + ").{63}@b:1"), members);
+    }
 }

@@ -22,6 +22,8 @@ public interface EtcdReader {
     /// Reads and checks a whole file.
     ///
     /// @param needsChecksum whether to refuse a file without one
+    /// @param skipsLongKeys whether a key that a store cannot hold is only a warning
     /// @throws concord.core.ConcordException.Damaged if it is damaged, or a store cannot hold it
-    Summary read(Path file, boolean needsChecksum, Content content) throws IOException;
+    Summary read(Path file, boolean needsChecksum, boolean skipsLongKeys, Content content)
+            throws IOException;
 }

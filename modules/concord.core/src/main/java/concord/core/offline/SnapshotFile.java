@@ -16,12 +16,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.ServiceLoader;
 
 /// A Concord backup, or one of etcd's snapshots.
 ///
 /// @param path the file
-public record SnapshotFile(Path path) {
+/// @param skipsLongKeys whether to leave out etcd's keys that a store cannot hold
+public record SnapshotFile(Path path, boolean skipsLongKeys) {
+
+    /// A file that is taken whole or not at all.
+    public SnapshotFile(Path path) {
+        this(path, false);
+    }
 
     /// Whether a stream starts like either of them. Consumes its first bytes.
     public static boolean isStartOf(InputStream in) throws IOException {
@@ -34,7 +41,7 @@ public record SnapshotFile(Path path) {
     /// @throws ConcordException.Damaged if it is damaged
     public Summary status() throws IOException {
         if (isFromEtcd()) {
-            return etcd().read(path, false, new EtcdReader.Content() {});
+            return etcd().read(path, false, skipsLongKeys, new EtcdReader.Content() {});
         }
         try (InputStream in = open()) {
             return summary(BackupFormat.check(in));
@@ -50,7 +57,7 @@ public record SnapshotFile(Path path) {
         FirstState state = new FirstState(settings.get(Settings.STORE_MAX_BYTES));
         Summary summary =
                 isFromEtcd()
-                        ? etcd().read(path, needsChecksum, new Loader(state))
+                        ? etcd().read(path, needsChecksum, skipsLongKeys, new Loader(state))
                         : summary(past(state.load(this::open)));
         try (Image image = state.capture(summary.revision())) {
             linked(EngineProvider.class, "concord.raft").create(settings, image);
@@ -95,7 +102,8 @@ public record SnapshotFile(Path path) {
                 HexFormat.fromHexDigitsToLong(backup.stateHash(), 0, 8),
                 backup.about().revision(),
                 backup.about().keys(),
-                backup.bytes());
+                backup.bytes(),
+                List.of());
     }
 
     private static EtcdReader etcd() {

@@ -1,6 +1,6 @@
 package concord.system.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static concord.system.server.InProcess.assertSays;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import concord.cli.Main;
-import concord.cli.shell.Terminal;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
@@ -19,10 +17,7 @@ import concord.core.offline.Summary;
 import concord.image.Image;
 import concord.testkit.FreePorts;
 import concord.testkit.ServerProcess;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,8 +56,11 @@ class EtcdSnapshotIT {
             etcd.run("snapshot save empty.db");
             String longKey = "k".repeat(1025);
             etcd.run("put " + longKey + " v");
+            etcd.run("put " + longKey + "2 v");
+            String endless = etcd.run("lease grant 9000000000").split(" ", -1)[1];
             etcd.run("snapshot save long.db");
-            long deleted = revision(etcd.run("del -w json " + longKey));
+            etcd.run("lease revoke " + endless);
+            long deleted = revision(etcd.run("del --prefix -w json " + longKey));
             etcd.run("compaction --physical " + deleted);
             etcd.run("snapshot save compacted.db");
 
@@ -139,8 +137,20 @@ class EtcdSnapshotIT {
                 "%s, %s, 93, %s".formatted(etcds[0], revision, etcds[3]),
                 concord(0, "snapshot status full.db"));
         assertSays(", 1, 0, ", concord(0, "snapshot status empty.db"));
-        assertSays(", 3, 0, ", concord(0, "snapshot status compacted.db"));
-        assertSays("has 1025 bytes", concord(1, "snapshot status long.db"));
+        assertSays(", 4, 0, ", concord(0, "snapshot status compacted.db"));
+    }
+
+    @Test
+    void longKeysAreAllNamedAndCanBeSkipped() {
+        String refusal = concord(1, "snapshot status long.db");
+        assertSays("k".repeat(1025) + "' has 1025 bytes", refusal);
+        assertSays("k2' has 1026 bytes", refusal);
+        String restore = "snapshot restore long.db --data-dir short";
+        assertSays("--skip-long-keys", concord(1, restore));
+        String done = concord(0, restore + " --skip-long-keys");
+        assertSays("k2' has 1026 bytes", done);
+        assertSays("restored 0 keys", done);
+        assertSays("from 9000000000 s to 3153600000 s", done);
     }
 
     @Test
@@ -251,20 +261,11 @@ class EtcdSnapshotIT {
 
     /// Runs a command in this process, and returns all that it printed.
     private static String concord(int expectedCode, String line) {
-        var bytes = new ByteArrayOutputStream();
-        var out = new PrintStream(bytes, true, UTF_8);
-        var terminal = new Terminal(InputStream.nullInputStream(), out, out, false, false);
-        int code = new Main(terminal, Map.of(), directory).run(line.split(" ", -1));
-        assertEquals(expectedCode, code, bytes.toString(UTF_8));
-        return bytes.toString(UTF_8).strip();
+        return new InProcess(directory).run(expectedCode, line);
     }
 
     private static void assertFails(String expected, Etcdctl etcd, String command) {
         assertSays(
                 expected, assertThrows(AssertionError.class, () -> etcd.run(command)).toString());
-    }
-
-    private static void assertSays(String expected, String said) {
-        assertTrue(said.contains(expected), said);
     }
 }
