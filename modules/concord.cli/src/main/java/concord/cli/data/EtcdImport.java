@@ -9,39 +9,20 @@ import concord.cli.data.etcd.Source;
 import concord.cli.data.etcd.Source.Position;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Progress;
-import concord.cli.shell.UsageException;
-import concord.client.Endpoint;
 import concord.core.ConcordException;
 import concord.core.DeleteRange;
 import concord.core.Range;
 import concord.core.Txn;
-import concord.core.value.SecretText;
-import concord.tls.ClientTls;
-import concord.tls.TlsFile;
 import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /// `import --from-etcd`: copies a running etcd.
 final class EtcdImport {
 
     static final String FROM = "--from-etcd";
 
-    private static final String FOLLOW = "--follow";
-    private static final String REPLACE = "--replace";
-    private static final String USER = "--etcd-user";
-    private static final String CA = "--etcd-ca";
-    private static final String CERT = "--etcd-cert";
-    private static final String KEY = "--etcd-key";
-    private static final String PASSWORD = "ETCDCTL_PASSWORD";
-    private static final String PASSWORD_FILE = "--etcd-password-file";
-
-    /// The options that need [#FROM].
-    static final List<String> OPTIONS =
-            List.of(FOLLOW, REPLACE, USER, PASSWORD_FILE, CA, CERT, KEY);
+    static final String FOLLOW = "--follow";
+    static final String REPLACE = "--replace";
 
     private final Call call;
     private final boolean dryRun;
@@ -53,23 +34,19 @@ final class EtcdImport {
     }
 
     static Command on(Command command) {
-        return command.option(FROM, "URL", "Copies a running etcd; several URLs for failover.")
-                .flag(FOLLOW, "Keeps applying etcd's changes. Ctrl+C catches up and ends.")
-                .flag(REPLACE, "First deletes Concord's keys: all, or those with --prefix.")
-                .option(USER, "NAME", "User of etcd, with the password in " + PASSWORD + ".")
-                .option(PASSWORD_FILE, "FILE", "File with that password.")
-                .option(CA, "FILE", "CA certificates (PEM) to verify etcd with.")
-                .option(CERT, "FILE", "Client certificate (PEM) for etcd.")
-                .option(KEY, "FILE", "Private key (PEM) of that certificate.");
+        return EtcdOptions.on(
+                command.option(FROM, "URL", "Copies a running etcd; several URLs for failover.")
+                        .flag(FOLLOW, "Keeps applying etcd's changes. Ctrl+C catches up and ends.")
+                        .flag(
+                                REPLACE,
+                                "First deletes Concord's keys: all, or those with --prefix."));
     }
 
     int run() throws IOException, InterruptedException {
         call.atMostOneOf(FOLLOW, ImportCommand.DRY_RUN);
         call.atMostOneOf(FROM, ImportCommand.IF_ABSENT);
         Range range = Range.prefix(call.option(ImportCommand.PREFIX).orElse(""));
-        List<Endpoint> urls =
-                Stream.of(call.option(FROM).orElseThrow().split(",", -1)).map(this::url).toList();
-        try (Gateway etcd = new Gateway(urls, tls(), login(), call.shell().terminal()::complain)) {
+        try (Gateway etcd = new EtcdOptions(call, FROM).connect()) {
             Source source = new Source(etcd, range);
             Position start = source.head();
             makeRoom(source);
@@ -179,58 +156,5 @@ final class EtcdImport {
                             json.writeNumberField("keys", at.keys());
                             json.writeNumberField("etcd_revision", at.revision());
                         });
-    }
-
-    private Endpoint url(String text) {
-        String scheme = call.flag(CA) || call.flag(CERT) ? "https://" : "http://";
-        String url = (text.contains("://") ? "" : scheme) + text.strip();
-        try {
-            return Endpoint.of(url, url.startsWith("https") ? 443 : 80);
-        } catch (ConcordException.InvalidRequest e) {
-            // Without the text, which may hold a password.
-            throw new UsageException(
-                    FROM
-                            + " takes URLs such as http://127.0.0.1:2379, without a user or a path"
-                            + (url.matches("https.*_.*")
-                                    ? "; with https, the host must not have '_'"
-                                    : ""));
-        }
-    }
-
-    private SSLContext tls() {
-        if (call.flag(CERT) != call.flag(KEY)) {
-            throw new UsageException(CERT + " and " + KEY + " must be used together");
-        }
-        return ClientTls.context(
-                file(CA),
-                file(CERT).map(cert -> new ClientTls.Own(cert, file(KEY).orElseThrow())),
-                System.getLogger("concord"));
-    }
-
-    private Optional<TlsFile> file(String option) {
-        return call.file(option).map(path -> new TlsFile(option, path));
-    }
-
-    /// Also accepts etcdctl's `NAME:PASSWORD`.
-    private Optional<Gateway.Login> login() {
-        return call.option(USER)
-                .map(user -> {
-                    String[] parts = user.split(":", 2);
-                    String password =
-                            parts.length == 2
-                                    ? parts[1]
-                                    : call.file(PASSWORD_FILE)
-                                            .map(file -> SecretText.read(PASSWORD_FILE, file))
-                                            .orElse(call.shell().environment().get(PASSWORD));
-                    if (password == null) {
-                        throw new UsageException(
-                                USER
-                                        + " needs a password; set "
-                                        + PASSWORD
-                                        + " or "
-                                        + PASSWORD_FILE);
-                    }
-                    return new Gateway.Login(parts[0], password);
-                });
     }
 }

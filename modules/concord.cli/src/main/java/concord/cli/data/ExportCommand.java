@@ -3,6 +3,8 @@ package concord.cli.data;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.command.Input;
+import concord.cli.data.etcd.Export;
+import concord.cli.data.etcd.Gateway;
 import concord.cli.keys.EntryFields;
 import concord.cli.keys.Globs;
 import concord.cli.shell.Answer;
@@ -29,7 +31,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `export`: writes entries as JSON Lines, CSV or a plain object, for `import`.
+/// `export`: writes entries as JSON Lines, CSV or a plain object, for `import`, or copies them to
+/// etcd.
 public final class ExportCommand {
 
     private static final String FILE = "FILE";
@@ -38,36 +41,58 @@ public final class ExportCommand {
     private static final String CSV = "--csv";
     private static final String TEXT = "--text";
     private static final String OBJECT = "--object";
+    private static final String TO_ETCD = "--to-etcd";
 
     private ExportCommand() {}
 
     public static CommandSpec spec(Shell shell) {
-        return Command.ofServer(shell, "export", "Exports entries to a file as JSON Lines.")
-                .parameter(FILE, "Output file, or '-' for standard output.")
-                .option(PREFIX, "PREFIX", "Only keys with this prefix. Default: all keys.")
-                .flag(CSV, "Writes CSV, for spreadsheets.")
-                .flag(
-                        TEXT,
-                        "With --csv, writes raw values that are text as text instead of base64.")
-                .flag(OBJECT, "Writes one JSON object, without the prefix and without TTLs.")
-                .flag(FORCE, "Overwrites an existing file.")
+        Command command =
+                Command.ofServer(
+                                shell,
+                                "export",
+                                "Exports entries to a file as JSON Lines, or to etcd.")
+                        .optionalParameter(FILE, "Output file, or '-' for standard output.")
+                        .option(PREFIX, "PREFIX", "Only keys with this prefix. Default: all keys.")
+                        .flag(CSV, "Writes CSV, for spreadsheets.")
+                        .flag(
+                                TEXT,
+                                "With --csv, writes raw values that are text as text instead of base64.")
+                        .flag(
+                                OBJECT,
+                                "Writes one JSON object, without the prefix and without TTLs.")
+                        .flag(FORCE, "Overwrites an existing file.")
+                        .option(
+                                TO_ETCD,
+                                "URL",
+                                "Copies keys and leases to a running etcd instead.");
+        return EtcdOptions.on(command)
                 .reads()
                 .note(
                         "All entries are read at one revision. The file appears only when it is"
-                                + " complete. Leases, indexes, tokens and roles are not exported;"
+                                + " complete. It has no leases, indexes, tokens or roles;"
                                 + " use 'concord backup create' for those.")
                 .example("concord export all.jsonl")
                 .example("concord export - --prefix config/ | jq .key")
                 .example("concord export prices.csv --csv --prefix prices/")
+                .example("concord export --to-etcd http://127.0.0.1:2379")
                 .runs(ExportCommand::export);
     }
 
-    private static int export(Call call) throws IOException {
+    private static int export(Call call) throws IOException, InterruptedException {
+        if (call.flag(TO_ETCD) == call.optionalParameter(FILE).isPresent()) {
+            throw new UsageException("give either a FILE or " + TO_ETCD);
+        }
         call.atMostOneOf(CSV, OBJECT);
         if (call.flag(TEXT) && !call.flag(CSV)) {
             throw new UsageException(TEXT + " applies only to CSV; add " + CSV);
         }
         Range range = Range.prefix(call.option(PREFIX).orElse(""));
+        EtcdOptions etcd = new EtcdOptions(call, TO_ETCD);
+        if (call.flag(TO_ETCD)) {
+            Stream.of(CSV, OBJECT, FORCE).forEach(it -> call.atMostOneOf(TO_ETCD, it));
+            return toEtcd(call, etcd, range);
+        }
+        etcd.requireUnused();
         String name = call.parameter(FILE);
         if (name.equals(Input.STANDARD)) {
             write(call, call.store(), range, call.answer()::line, _ -> {});
@@ -94,6 +119,32 @@ public final class ExportCommand {
         return ExitCode.OK;
     }
 
+    private static int toEtcd(Call call, EtcdOptions options, Range range)
+            throws IOException, InterruptedException {
+        Export.Exported done;
+        try (Gateway etcd = options.connect();
+                Progress progress = progress(call, range)) {
+            done = new Export(etcd, call.store(), range).run(progress::at);
+        }
+        Globs.explainIfNone(call, call.option(PREFIX), done.keys());
+        call.answer()
+                .tell(
+                        "%d keys and %d leases exported".formatted(done.keys(), done.leases())
+                                + ImportCommand.more(done.expired(), "have expired"),
+                        json -> {
+                            json.writeNumberField("exported", done.keys());
+                            json.writeNumberField("expired", done.expired());
+                            json.writeNumberField("leases", done.leases());
+                        });
+        return ExitCode.OK;
+    }
+
+    private static Progress progress(Call call, Range range) throws IOException {
+        Terminal terminal = call.shell().terminal();
+        long total = terminal.errIsScreen() ? call.store().count(range) : 0; // a count scans
+        return new Progress(terminal, "export", total);
+    }
+
     private static long replace(Call call, Store store, Range range, Path file) throws IOException {
         Path unfinished =
                 Files.createTempFile(
@@ -112,9 +163,7 @@ public final class ExportCommand {
     }
 
     private static long into(Call call, Store store, Range range, Path file) throws IOException {
-        Terminal terminal = call.shell().terminal();
-        long total = terminal.errIsScreen() ? store.count(range) : 0; // counting scans the range
-        try (Progress progress = new Progress(terminal, "export", total);
+        try (Progress progress = progress(call, range);
                 BufferedWriter out = Files.newBufferedWriter(file, StandardOpenOption.WRITE)) {
             return write(call, store, range, line -> out.append(line).append('\n'), progress::at);
         }

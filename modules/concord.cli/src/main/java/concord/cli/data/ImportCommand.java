@@ -129,11 +129,7 @@ public final class ImportCommand {
             call.atMostOneOf(EtcdImport.FROM, PARTIAL);
             return new EtcdImport(call).run();
         }
-        for (String option : EtcdImport.OPTIONS) {
-            if (call.flag(option)) {
-                throw new UsageException(option + " needs " + EtcdImport.FROM);
-            }
-        }
+        new EtcdOptions(call, EtcdImport.FROM).requireUnused(EtcdImport.FOLLOW, EtcdImport.REPLACE);
         if (call.parameter(FILE).equals(Input.STANDARD)) {
             var _ = call.store(); // before standard input is awaited
         }

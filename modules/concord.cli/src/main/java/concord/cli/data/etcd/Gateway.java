@@ -27,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
-/// A client of etcd's JSON gateway that logs in, fails over and retries. Its callers only read, so
-/// every call is safe to repeat. Only [#stopRetrying] is thread-safe.
+/// A client of etcd's JSON gateway that logs in, fails over and retries. Repeating a call must do
+/// no harm. Only [#stopRetrying] is thread-safe.
 public final class Gateway implements AutoCloseable {
 
     /// Only etcd and the store limit the length of a value.
@@ -174,7 +174,8 @@ public final class Gateway implements AutoCloseable {
         if (status != 200 || cluster.isEmpty()) {
             String text = new String(response.body(), UTF_8).lines().findFirst().orElse("");
             String reason = json.path("message").asText("HTTP %d %.200s".formatted(status, text));
-            if (status >= 500 || status == 408 || status == 429 || status == 499) {
+            boolean isBusy = status == 429 && !isOverLimit(reason);
+            if (status >= 500 || status == 408 || isBusy || status == 499) {
                 throw new IOException(reason);
             }
             throw new RefusedException(
@@ -182,13 +183,20 @@ public final class Gateway implements AutoCloseable {
         }
         if (!clusterId.isEmpty() && !clusterId.equals(cluster)) {
             throw new RefusedException(
-                    member() + " is not in the cluster that the import began with");
+                    member() + " is not in the cluster that the copy began with");
         }
         clusterId = cluster;
         return json;
     }
 
+    private static boolean isOverLimit(String reason) {
+        return reason.matches(".*(too large|larger than max|space exceeded|too many operations).*");
+    }
+
     private static String advice(String reason) {
+        if (isOverLimit(reason)) {
+            return "raise that limit of etcd: --max-request-bytes, --max-txn-ops or --quota-backend-bytes";
+        }
         if (reason.contains("compacted")) {
             return "etcd compacted the revision being copied; pause its compaction";
         }
@@ -196,7 +204,7 @@ public final class Gateway implements AutoCloseable {
             return "use a client certificate without a common name, together with --etcd-user";
         }
         return reason.matches(".*(auth|user|permission).*")
-                ? "check --etcd-user and its password; the user must be allowed to read the keys"
+                ? "check --etcd-user and its password; the user must be allowed to read the keys, and for an export to write them"
                 : "check that this is a client URL of etcd 3.4 or later, with enable-grpc-gateway";
     }
 
