@@ -127,6 +127,7 @@ step "the survivor of a lost majority serves, and has grown again"
 crash a b
 start a --force-new-cluster
 await grep "has no effect, since" a.log
+await eval "curl -s ${client[a]}/health | grep force-new-cluster"
 start b
 await lists a "started, b,"
 refused 'nothing to recover' "$image/etcd/bin/etcd" --data-dir mistyped --force-new-cluster

@@ -31,6 +31,19 @@ public record Backup(
         String stateHash,
         Optional<String> problem) {
 
+    /// Returns a warning if a member without a majority made the backup, which may then lack
+    /// acknowledged writes. The name of such a backup ends in `_incomplete.backup`.
+    public Optional<String> warning() {
+        return name.endsWith("_incomplete.backup")
+                ? Optional.of(
+                        "the backup of revision "
+                                + revision
+                                + " may lack acknowledged writes, because member "
+                                + node
+                                + " had no majority. Take one from every survivor, and use the highest revision")
+                : Optional.empty();
+    }
+
     /// Returns a copy with a different file name.
     public Backup named(String other) {
         return new Backup(

@@ -13,7 +13,8 @@ import java.util.List;
 /// Creates, verifies and restores backups of the whole store.
 ///
 /// A backup is a single file with the entries, leases, indexes, tokens and roles at one revision.
-/// Creating one does not block writes. Each member stores its backups in its own `backup.dir`.
+/// Creating one does not block writes. Each member stores its backups in its own `backup.dir`. A
+/// member without a majority backs up what it has, with a [Backup#warning].
 ///
 /// A restore is replicated through the log and is atomic: it replaces the state of all members or
 /// changes nothing. Revisions then continue above all that the store of the backup can have
@@ -23,13 +24,13 @@ public interface Backups {
 
     /// Creates a backup in the member's `backup.dir`.
     ///
-    /// @throws ConcordException.Unavailable if it cannot be written, or the cluster has no quorum
+    /// @throws ConcordException.Unavailable if it cannot be written, or the member has stopped
     Backup create();
 
     /// Creates a temporary backup for download. It is first written to `backup.dir`, so that a slow
     /// reader does not hold up the store, and is deleted when the download is closed.
     ///
-    /// @throws ConcordException.Unavailable if it cannot be written, or the cluster has no quorum
+    /// @throws ConcordException.Unavailable if it cannot be written, or the member has stopped
     BackupDownload download();
 
     /// Writes a new backup to a stream, which is left open.

@@ -85,11 +85,13 @@ final class Announcer implements AutoCloseable {
         return "etcd/member/" + Long.toHexString(node.hashOf(member));
     }
 
-    /// Waits for the first announcement, before which nothing is served. The port is not ready
+    /// Waits for the first announcement, before which only a survivor serves. The port is not ready
     /// either once announcing has failed for good.
     void await() {
         try {
-            if (announced.getCount() > 0 && !announced.await(5, TimeUnit.SECONDS)) {
+            if (announced.getCount() > 0
+                    && !node.isSurvivor()
+                    && !announced.await(5, TimeUnit.SECONDS)) {
                 throw new ConcordException.Unavailable(
                         "this member cannot serve etcd's API yet: " + problem);
             }

@@ -29,6 +29,7 @@ final class Logins {
     /// @param password the password that its proof was checked against
     private record Use(StoredPassword password, long millis) {}
 
+    private final Node node;
     private final Concord concord;
     private final Accounts accounts;
     private final long ttlMillis;
@@ -38,6 +39,7 @@ final class Logins {
     private final Map<UserToken, Use> used = new ConcurrentHashMap<>();
 
     Logins(Node node, Accounts accounts, Settings settings) {
+        this.node = node;
         this.concord = node.concord();
         this.accounts = accounts;
         this.ttlMillis = settings.get(EtcdSettings.TOKEN_TTL).toMillis();
@@ -151,7 +153,8 @@ final class Logins {
 
     /// Returns a token for a password. A Concord token serves as the password of any other name.
     String authenticate(String name, String password, Call call) {
-        Accounts.Table table = accounts.read(Consistency.STRONG);
+        Accounts.Table table =
+                accounts.read(node.isSurvivor() ? Consistency.EVENTUAL : Consistency.STRONG);
         EtcdError.AUTH_NOT_ENABLED.throwIf(!isRequired(table));
         StoredUser user = table.storedUser(name);
         try {

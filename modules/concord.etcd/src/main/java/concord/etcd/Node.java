@@ -105,6 +105,11 @@ final class Node {
         return sample().status().leader().isPresent() || concord.status().leader().isPresent();
     }
 
+    /// Whether this member has data, but no majority to confirm or change it.
+    boolean isSurvivor() {
+        return !hasLeader() && concord.quorum().tolerance() < 0 && concord.status().revision() > 0;
+    }
+
     ResponseHeader header(long revision) {
         Sample now = sample();
         return ResponseHeader.newBuilder()

@@ -3,10 +3,13 @@ package concord.etcd;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
+import concord.core.Settings;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -82,6 +85,14 @@ record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
         return List.of(exchange.query().text("exclude").orElse("").split(",")).contains(name);
     }
 
+    /// `concord etcd` leaves a mark, without which the flag would act at every start.
+    private String spentFlag() {
+        Path mark = node.concord().settings().get(Settings.DATA_DIR).resolve("forced");
+        return Files.exists(mark)
+                ? "; --force-new-cluster has no effect until the file 'forced' in the data directory is deleted"
+                : "";
+    }
+
     private Optional<String> learner() {
         return node.concord().status().role() == Role.LEARNER
                 ? Optional.of("this member is a learner")
@@ -91,7 +102,7 @@ record Probes(Node node, Announcer announcer, SpaceAlarm alarm) {
     /// The reason that the member is not ready, or that a strong read fails.
     private Optional<String> unready(boolean mayBeFull) {
         if (!node.hasLeader()) {
-            return Optional.of("RAFT NO LEADER");
+            return Optional.of("RAFT NO LEADER" + spentFlag());
         }
         return node.concord()
                 .status()

@@ -13,6 +13,7 @@ import concord.raft.config.RaftSettings;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.LogProgress;
 import concord.raft.disk.PartialLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.form.ClusterId;
@@ -458,7 +459,17 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                 + " of the "
                                 + it.voters().size()
                                 + " voters cannot be reached. Start or reconnect them; if their"
-                                + " data is gone for good, use concord cluster recover or a backup");
+                                + " data is gone for good, use concord cluster recover or a backup"
+                                + unconfirmed());
+    }
+
+    private String unconfirmed() {
+        long entries = member.logMachine().progress().map(LogProgress::unconfirmed).orElse(0L);
+        return entries > 0
+                ? ". This member's figures leave out "
+                        + entries
+                        + " log entries that are not known to be committed"
+                : "";
     }
 
     @Override

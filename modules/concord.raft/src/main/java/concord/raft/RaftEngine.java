@@ -8,6 +8,7 @@ import concord.core.Quorum;
 import concord.core.Settings;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
+import concord.core.request.Surviving;
 import concord.core.spi.Engine;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
@@ -23,6 +24,7 @@ import concord.raft.apply.LogListener;
 import concord.raft.apply.LogMachine;
 import concord.raft.apply.SkippedEntries;
 import concord.raft.apply.StateCheck;
+import concord.raft.apply.WholeLogCopy;
 import concord.raft.commit.Batch;
 import concord.raft.commit.GroupCommitter;
 import concord.raft.commit.HeapGuard;
@@ -33,6 +35,7 @@ import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DiskGuard;
 import concord.raft.disk.DiskSpace;
+import concord.raft.disk.LogProgress;
 import concord.raft.disk.Snapshots;
 import concord.raft.disk.TailRepair;
 import concord.raft.form.Capabilities;
@@ -53,6 +56,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -60,6 +64,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +76,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Fail-stop: an entry that cannot be applied or written stops the member. It then serves nothing,
 /// and reports the reason in [#status], in every error and to the observer.
-final class RaftEngine implements Engine, Seating, LogListener {
+final class RaftEngine implements Engine, Seating, Surviving, LogListener {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(100);
@@ -220,6 +225,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
                 watching.scheduleWithFixedDelay(
                         this::watchProgress, millis, millis, TimeUnit.MILLISECONDS);
         mode.awaitReady(stopped::get);
+        replayWithoutLeader();
         ConcordException.OpenFailed refused = refusedStart;
         if (refused != null) {
             throw refused;
@@ -230,6 +236,35 @@ final class RaftEngine implements Engine, Seating, LogListener {
             throw new ConcordException.OpenFailed(why);
         }
         started = true;
+    }
+
+    /// Otherwise the survivor of a lost majority would show only its last snapshot.
+    private void replayWithoutLeader() throws IOException {
+        Optional<LogProgress> progress = logMachine.progress();
+        if (progress.isEmpty() || stopped.get() != null || mode.noLeaderReason().isEmpty()) {
+            return;
+        }
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        applied.await(progress.get().recommit(), reached);
+        try {
+            reached.get();
+        } catch (ExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the member has stopped, and reports why", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.OpenFailed("interrupted while opening", e);
+        }
+    }
+
+    @Override
+    public <T> T betweenEntries(Supplier<T> read) {
+        return logMachine.betweenEntries(read);
+    }
+
+    @Override
+    public boolean copyWithWholeLog(Machine copy, long maxBytes) {
+        return new WholeLogCopy(logMachine, machine, new SkippedEntries(settings))
+                .into(copy, maxBytes);
     }
 
     private void requireRoom(long moreBytes) {
@@ -449,6 +484,7 @@ final class RaftEngine implements Engine, Seating, LogListener {
     /// Retries compaction periodically: a segment may have been closed, or free space may have
     /// shrunk.
     private void maintainLog() throws IOException {
+        logMachine.recordCommit();
         if (++ticks % TICKS_PER_PURGE == 0) {
             purgeLog();
             logMachine.recordSyncedIndex();

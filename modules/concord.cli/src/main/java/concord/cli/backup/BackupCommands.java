@@ -68,6 +68,7 @@ public final class BackupCommands {
         Backups backups = backups(call);
         var here = call.optionalParameter(DIRECTORY).map(call.shell()::file);
         Backup made = here.isPresent() ? backups.create(here.get()) : backups.create();
+        made.warning().ifPresent(call.shell().terminal()::complain);
         String where =
                 here.map(directory -> directory.resolve(made.name()).toString())
                         .orElse(made.name());
@@ -175,10 +176,12 @@ public final class BackupCommands {
     private static Backup checked(Call call) throws IOException {
         Backups backups = backups(call);
         Path file = call.shell().file(call.parameter(BACKUP));
-        if (!Files.isRegularFile(file)) {
-            return backups.verify(call.parameter(BACKUP));
-        }
-        return backups.verify(file);
+        Backup backup =
+                Files.isRegularFile(file)
+                        ? backups.verify(file)
+                        : backups.verify(call.parameter(BACKUP));
+        backup.warning().ifPresent(call.shell().terminal()::complain);
+        return backup;
     }
 
     private static CommandSpec restore(Shell shell) {
@@ -212,6 +215,9 @@ public final class BackupCommands {
             }
         }
         Restored restored = restored(call, backups);
+        if (call.flag(FORCE)) {
+            restored.backup().warning().ifPresent(call.shell().terminal()::complain);
+        }
         call.answer()
                 .tell(
                         "restored: %d keys, now at revision %d"

@@ -45,7 +45,8 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final Pattern NAME = Pattern.compile("concord_backup_\\d{8}T\\d{6}Z\\.backup");
+    private static final Pattern NAME =
+            Pattern.compile("concord_backup_\\d{8}T\\d{6}Z(_incomplete)?\\.backup");
     private static final String TEMPORARY = ".tmp";
 
     /// Matches only the files of [#keep] and [#temporary], since the directory may be shared.
@@ -70,13 +71,13 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
 
     /// Writes and stores a new backup.
     ///
-    /// @param now the timestamp for its name, advanced to a free second if taken
-    public Backup keep(Instant now, Source source) {
-        Instant second = now.truncatedTo(ChronoUnit.SECONDS);
+    /// @param about has the timestamp for its name, advanced to a free second if taken
+    public Backup keep(BackupFormat.About about, Source source) {
+        Instant second = about.createdAt().truncatedTo(ChronoUnit.SECONDS);
         try {
             Files.createDirectories(path);
             while (true) {
-                String name = name(second);
+                String name = name(second, about.mayBeIncomplete());
                 Path temporary = path.resolve(name + TEMPORARY);
                 if (reserve(temporary, path.resolve(name))) {
                     return move(temporary, name, source);
@@ -122,7 +123,7 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
                 return backup.named(name);
             } catch (FileAlreadyExistsException e) {
                 second = second.plusSeconds(1);
-                name = name(second);
+                name = name(second, backup.warning().isPresent());
             }
         }
     }
@@ -278,9 +279,16 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
         return OwnerOnly.create(path.resolve(UUID.randomUUID() + TEMPORARY));
     }
 
-    /// Returns the file name for a creation time.
-    public static String name(Instant time) {
-        return "concord_backup_" + TIME.format(time) + ".backup";
+    /// Returns the file name of a backup.
+    public static String name(BackupFormat.About about) {
+        return name(about.createdAt(), about.mayBeIncomplete());
+    }
+
+    private static String name(Instant time, boolean mayBeIncomplete) {
+        return "concord_backup_"
+                + TIME.format(time)
+                + (mayBeIncomplete ? "_incomplete" : "")
+                + ".backup";
     }
 
     /// Resolves a stored backup.

@@ -14,6 +14,7 @@ import concord.core.machine.BackupImage;
 import concord.core.machine.BackupSurvey;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
+import concord.core.request.Surviving;
 import concord.core.spi.Event;
 import concord.core.spi.MemoryBounds;
 import concord.core.store.Calls;
@@ -30,6 +31,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /// The backups of the local member.
@@ -45,6 +47,9 @@ public final class LocalBackups implements Backups {
     private final Consumer<Event> events;
     private final InstantSource clock;
     private final BackupDirectory directory;
+
+    /// Held while a [Salvage] may keep a copy of the state.
+    private final ReentrantLock salvaging = new ReentrantLock();
 
     /// Backups in the directory of the settings.
     public LocalBackups(
@@ -81,31 +86,40 @@ public final class LocalBackups implements Backups {
 
     @Override
     public Backup create() {
-        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         return made(
                 true,
-                () -> {
-                    try (BackupImage image = image()) {
-                        return directory.keep(
-                                now, out -> BackupFormat.write(image, about(image, now), out));
+                (image, about) -> {
+                    if (about.mayBeIncomplete()) {
+                        requireNewest(about.revision());
                     }
+                    return directory.keep(about, out -> BackupFormat.write(image, about, out));
                 });
+    }
+
+    /// The stored backup with the latest name is the one that is restored.
+    private void requireNewest(long revision) {
+        for (Backup stored : own()) {
+            if (stored.revision() > revision) {
+                throw new ConcordException.Unavailable(
+                        "this member has no majority, and "
+                                + stored.name()
+                                + " is ahead of its revision "
+                                + revision
+                                + ". Nothing was stored; use that backup, or download this member's");
+            }
+        }
     }
 
     @Override
     public BackupDownload download() {
-        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         BackupDirectory.Written[] written = new BackupDirectory.Written[1];
         Backup backup =
                 made(
                         false,
-                        () -> {
-                            try (BackupImage image = image()) {
-                                written[0] =
-                                        directory.write(out ->
-                                                BackupFormat.write(image, about(image, now), out));
-                                return named(written[0].whole());
-                            }
+                        (image, about) -> {
+                            written[0] =
+                                    directory.write(out -> BackupFormat.write(image, about, out));
+                            return named(written[0].whole());
                         });
         return new Download(backup, written[0]);
     }
@@ -126,12 +140,12 @@ public final class LocalBackups implements Backups {
 
     @FunctionalInterface
     private interface Making {
-        Backup make();
+        Backup make(BackupImage image, BackupFormat.About about);
     }
 
     private Backup made(boolean kept, Making making) {
         long start = System.nanoTime();
-        Backup backup = making.make();
+        Backup backup = calls.awaitMajority(context) ? complete(making) : salvaged(making);
         events.accept(
                 new Event.BackupMade(
                         settings.get(Settings.NODE_ID),
@@ -144,10 +158,28 @@ public final class LocalBackups implements Backups {
         return backup;
     }
 
-    /// Captures a state that includes all acknowledged writes: passes a read barrier, then appends
-    /// a log entry after which the image is taken.
+    private Backup complete(Making making) {
+        try (BackupImage image = image()) {
+            return making.make(image, about(image, false));
+        }
+    }
+
+    private Backup salvaged(Making making) {
+        salvaging.lock();
+        try (BackupImage image =
+                Salvage.capture((Surviving) calls.engine(), machine, MemoryBounds.of(settings))) {
+            Backup backup = making.make(image, about(image, true));
+            backup.warning()
+                    .ifPresent(
+                            it -> System.getLogger("concord").log(System.Logger.Level.WARNING, it));
+            return backup;
+        } finally {
+            salvaging.unlock();
+        }
+    }
+
+    /// Captures a state that includes all acknowledged writes, after a log entry of its own.
     private BackupImage image() {
-        calls.awaitBarrier(context.reading(Consistency.STRONG));
         CompletableFuture<BackupImage> asked = machine.backup();
         try {
             calls.write(new Command.Tick(0), reply -> reply, context.timeout());
@@ -162,22 +194,24 @@ public final class LocalBackups implements Backups {
 
     /// Returns a backup of a store that is small enough to need no file.
     byte[] bytes() throws IOException {
+        calls.awaitBarrier(context.reading(Consistency.STRONG));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (BackupImage image = image()) {
-            BackupFormat.write(image, about(image, clock.instant()), out);
+            BackupFormat.write(image, about(image, false), out);
         }
         return out.toByteArray();
     }
 
-    private BackupFormat.About about(BackupImage image, Instant now) {
+    private BackupFormat.About about(BackupImage image, boolean mayBeIncomplete) {
         return new BackupFormat.About(
-                now,
+                clock.instant().truncatedTo(ChronoUnit.MILLIS),
                 settings.get(Settings.CLUSTER_NAME),
                 settings.get(Settings.NODE_ID),
                 release,
                 image.revision(),
                 Instant.ofEpochMilli(image.timeMillis()),
-                image.keys());
+                image.keys(),
+                mayBeIncomplete);
     }
 
     @Override
@@ -210,7 +244,7 @@ public final class LocalBackups implements Backups {
     }
 
     private static Backup named(BackupFormat.Whole whole) {
-        return named(BackupDirectory.name(whole.about().createdAt()), whole);
+        return named(BackupDirectory.name(whole.about()), whole);
     }
 
     private static Backup named(String name, BackupFormat.Whole whole) {

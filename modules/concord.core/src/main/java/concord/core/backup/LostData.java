@@ -53,9 +53,13 @@ final class LostData {
     /// @throws ConcordException.ConditionFailed if the directory has such a backup
     void requireNone() {
         List<Backup> withData = backups.own().stream().filter(it -> it.keys() > 0).toList();
-        if (!withData.isEmpty() && isAhead(withData.getFirst())) {
-            remember(withData.getFirst().name());
-        }
+        // A survivor's backup may be ahead by writes that were never committed.
+        withData.stream()
+                .filter(it -> it.warning().isEmpty() || isUnwritten())
+                .findFirst()
+                .filter(this::isAhead)
+                .ifPresent(it -> remember(it.name()));
+
         save();
         String last = unsaved.isEmpty() ? saved() : unsaved;
         for (Backup backup : withData) {

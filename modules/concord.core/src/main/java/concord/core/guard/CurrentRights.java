@@ -1,5 +1,6 @@
 package concord.core.guard;
 
+import concord.core.BackupDownload;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Entry;
@@ -43,6 +44,7 @@ record CurrentRights(Authorizer authorizer, Calls calls) implements Handler {
             case READ -> read(request, context);
             case WRITE -> write(request, context);
             case ADMINISTRATION -> administer(request, context);
+            case RESCUE -> rescue(request, context);
         };
     }
 
@@ -68,9 +70,23 @@ record CurrentRights(Authorizer authorizer, Calls calls) implements Handler {
                 stream.close();
             } else if (answer instanceof Watcher watcher) {
                 watcher.close();
+            } else if (answer instanceof BackupDownload download) {
+                download.close();
             }
             throw e;
         }
+    }
+
+    private <R> R rescue(Request<R> request, Context context) {
+        if (needsBarrier()) {
+            calls.awaitMajority(context);
+        }
+        return read(request, context.reading(Consistency.EVENTUAL));
+    }
+
+    /// A server without authentication can be examined while it has no leader.
+    private boolean needsBarrier() {
+        return !caller().isAnonymous() || calls.engine().status().problem().isEmpty();
     }
 
     /// A member that has applied the refusal of a permit has caught up with the reason.
@@ -108,8 +124,7 @@ record CurrentRights(Authorizer authorizer, Calls calls) implements Handler {
     private <R> R administer(Request<R> request, Context context) {
         Runnable check =
                 () -> {
-                    // A server without authentication can be examined while it has no leader.
-                    if (!caller().isAnonymous() || calls.engine().status().problem().isEmpty()) {
+                    if (needsBarrier()) {
                         calls.awaitBarrier(context.reading(Consistency.STRONG));
                     }
                     authorizer.check(request, context);

@@ -18,7 +18,11 @@ enum Enforcement {
     /// Its command carries a permit.
     WRITE,
     /// It neither is one command nor reads the store, so it is checked after a barrier of its own.
-    ADMINISTRATION;
+    ADMINISTRATION,
+
+    /// It secures data. A member without a majority goes by the rights that it has applied, as for
+    /// an eventual read.
+    RESCUE;
 
     static Enforcement of(Request<?> request) {
         return switch (request) {
@@ -73,6 +77,11 @@ enum Enforcement {
             case MemberRequest.Replace replace -> ADMINISTRATION;
             case MemberRequest.Transfer transfer -> ADMINISTRATION;
             case MemberRequest.CompareStates states -> ADMINISTRATION;
+            case BackupRequest.Create create -> RESCUE;
+            case BackupRequest.Download download -> RESCUE;
+            case BackupRequest.ListAll listAll -> RESCUE;
+            case BackupRequest.Verify verify -> RESCUE;
+            case BackupRequest.VerifyFile verifyFile -> RESCUE;
             case BackupRequest<?> backupRequest -> ADMINISTRATION;
             case AuditRequest<?> auditRequest -> ADMINISTRATION;
         };

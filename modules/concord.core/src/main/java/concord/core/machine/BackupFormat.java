@@ -69,6 +69,7 @@ public final class BackupFormat {
     /// @param revision the revision of the image
     /// @param logTime the log time of that revision
     /// @param keys the number of keys
+    /// @param mayBeIncomplete whether that member had no majority
     public record About(
             Instant createdAt,
             String cluster,
@@ -76,7 +77,20 @@ public final class BackupFormat {
             String release,
             long revision,
             Instant logTime,
-            long keys) {
+            long keys,
+            boolean mayBeIncomplete) {
+
+        /// The metadata of a backup with all acknowledged writes.
+        public About(
+                Instant createdAt,
+                String cluster,
+                String node,
+                String release,
+                long revision,
+                Instant logTime,
+                long keys) {
+            this(createdAt, cluster, node, release, revision, logTime, keys, false);
+        }
 
         /// Combines the metadata with the attributes of a file.
         public Backup named(String name, long bytes, String stateHash) {
@@ -218,6 +232,9 @@ public final class BackupFormat {
         fields.put("revision", about.revision);
         fields.put("log_time", about.logTime.toString());
         fields.put("keys", about.keys);
+        if (about.mayBeIncomplete) {
+            fields.put("incomplete", true);
+        }
         return Value.of(fields).bytes();
     }
 
@@ -231,7 +248,8 @@ public final class BackupFormat {
                     fields.required("release").asText(),
                     fields.required("revision").asLong(),
                     Instant.parse(fields.required("log_time").asText()),
-                    fields.required("keys").asLong());
+                    fields.required("keys").asLong(),
+                    fields.path("incomplete").asBoolean());
         } catch (IllegalArgumentException | DateTimeException | ConcordException.InvalidRequest e) {
             throw new ConcordException.Damaged("its metadata cannot be read: " + e.getMessage());
         }

@@ -84,6 +84,11 @@ public final class StoreMachine implements Machine {
         return asked;
     }
 
+    /// Captures the state now, while no entry is being applied. The caller closes the image.
+    public BackupImage backupNow() {
+        return new BackupImage(published.state);
+    }
+
     /// Adds a listener that runs on the applying thread after each entry. It must be quick.
     public void onApplied(Runnable listener) {
         listeners.add(listener);

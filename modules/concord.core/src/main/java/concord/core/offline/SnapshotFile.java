@@ -1,8 +1,10 @@
 package concord.core.offline;
 
+import concord.core.Backup;
 import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Settings;
+import concord.core.backup.BackupDirectory;
 import concord.core.machine.BackupFormat;
 import concord.core.machine.FirstState;
 import concord.core.request.Attribute;
@@ -16,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.ServiceLoader;
 
 /// A Concord backup, or one of etcd's snapshots.
@@ -98,12 +99,18 @@ public record SnapshotFile(Path path, boolean skipsLongKeys) {
     }
 
     private static Summary summary(BackupFormat.Whole backup) {
+        Backup named =
+                backup.about()
+                        .named(
+                                BackupDirectory.name(backup.about()),
+                                backup.bytes(),
+                                backup.stateHash());
         return new Summary(
                 HexFormat.fromHexDigitsToLong(backup.stateHash(), 0, 8),
                 backup.about().revision(),
                 backup.about().keys(),
                 backup.bytes(),
-                List.of());
+                named.warning().stream().toList());
     }
 
     private static EtcdReader etcd() {

@@ -2,6 +2,7 @@ package concord.core.store;
 
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Role;
 import concord.core.Settings;
 import concord.core.command.Codec;
 import concord.core.command.Command;
@@ -10,6 +11,7 @@ import concord.core.machine.Pending;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
 import concord.core.request.Permit;
+import concord.core.request.Surviving;
 import concord.core.spi.Engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +66,36 @@ public record Calls(
                 barrier.cancel(false);
             }
         }
+    }
+
+    /// Waits until the local state holds every acknowledged write, unless this member has no
+    /// majority to ask.
+    ///
+    /// @return false if it has none
+    public boolean awaitMajority(Context context) {
+        if (lacksMajority(false)) {
+            return false;
+        }
+        try {
+            awaitBarrier(context.reading(Consistency.STRONG));
+            return true;
+        } catch (ConcordException.Timeout | ConcordException.Unavailable e) {
+            if (lacksMajority(true)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /// @param hasWaited whether a missing leader is more than an ordinary election
+    private boolean lacksMajority(boolean hasWaited) {
+        Engine.EngineStatus status = engine.status();
+        boolean isOutnumbered = engine.quorum().filter(it -> it.tolerance() < 0).isPresent();
+        return engine instanceof Surviving
+                && status.role() != Role.STOPPED
+                && (status.leader().isEmpty()
+                        ? isOutnumbered || hasWaited
+                        : isOutnumbered && hasWaited);
     }
 
     /// Waits until the local state holds every acknowledged write, before another is proposed.

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -228,6 +229,29 @@ public final class LogMachine extends BaseStateMachine
         }
     }
 
+    /// Empty unless Ratis keeps the log.
+    public Optional<LogProgress> progress() {
+        return Optional.ofNullable(progress);
+    }
+
+    /// Records how far the log is committed.
+    public void recordCommit() {
+        TermIndex at = lastWhole();
+        if (at != null) {
+            progress().ifPresent(it -> it.recordCommit(at));
+        }
+    }
+
+    /// Reads the machine while no entry is being applied.
+    public <T> T betweenEntries(Supplier<T> read) {
+        synchronized (applyLock) {
+            if (ended) {
+                throw new ConcordException.Unavailable("this member has stopped; see its log");
+            }
+            return read.get();
+        }
+    }
+
     /// Records how far the log is synced.
     public void recordSyncedIndex() {
         LogProgress known = progress;
@@ -239,6 +263,7 @@ public final class LogMachine extends BaseStateMachine
     @Override
     public void close() throws IOException {
         super.close();
+        recordCommit();
         LogProgress known = progress;
         if (known != null) {
             known.close();

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// Log state that Ratis loses on restart: whether any entries were committed, and how far the log
-/// is synced.
+/// Log state that Ratis loses on restart: which entries were committed, and how far the log is
+/// synced.
 public final class LogProgress implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -16,16 +17,18 @@ public final class LogProgress implements AutoCloseable {
     private final RaftGroupId id;
     private final boolean hadCommits;
     private final SyncedIndex synced;
+    private final CommitNote committed;
 
     /// @param group the directory of the group, before it starts
     public LogProgress(RaftServer server, RaftGroupId id, Path group) throws IOException {
         this.server = server;
         this.id = id;
         this.hadCommits = StoredMembership.hasApplied(group);
+        this.committed = new CommitNote(group);
         this.synced = new SyncedIndex(group);
     }
 
-    private RaftLog log() throws IOException {
+    public RaftLog log() throws IOException {
         return server.getDivision(id).getRaftLog();
     }
 
@@ -48,6 +51,38 @@ public final class LogProgress implements AutoCloseable {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /// Records an applied entry as committed.
+    public void recordCommit(TermIndex applied) {
+        try {
+            committed.raise(applied);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot record the commit index", e);
+        }
+    }
+
+    /// Has Ratis apply the entries that were recorded as committed, without a leader. An entry with
+    /// the same term and index has the same ones before it (Raft paper, §5.3).
+    ///
+    /// @return the commit index afterwards
+    public long recommit() throws IOException {
+        TermIndex entry = committed.get();
+        RaftLog log = log();
+        if (entry.getIndex() > log.getLastCommittedIndex()
+                && entry.equals(log.getTermIndex(entry.getIndex()))) {
+            log.updateCommitIndex(entry.getIndex(), entry.getTerm(), false);
+        }
+        return log.getLastCommittedIndex();
+    }
+
+    /// The number of entries that are not known to be committed.
+    public long unconfirmed() {
+        try {
+            return log().getNextIndex() - 1 - log().getLastCommittedIndex();
+        } catch (IOException | IllegalStateException e) {
+            return 0; // the member is starting or closing
         }
     }
 

@@ -142,18 +142,20 @@ public final class OfflineGroup implements AutoCloseable {
         }
     }
 
-    private static final class Replay {
+    /// Applies consecutive entries to a machine that no member serves from.
+    public static final class Replay {
         private final Machine machine;
         private final BiFunction<Long, LogEntry, ByteBuffer> commands;
         private TermIndex at;
 
-        Replay(Machine machine, BiFunction<Long, LogEntry, ByteBuffer> commands, TermIndex start) {
+        public Replay(
+                Machine machine, BiFunction<Long, LogEntry, ByteBuffer> commands, TermIndex start) {
             this.commands = commands;
             this.machine = machine;
             this.at = start;
         }
 
-        void take(LogEntryProto proto) {
+        public void take(LogEntryProto proto) {
             TermIndex next = TermIndex.valueOf(proto);
             if (next.getIndex() <= at.getIndex()) {
                 return; // covered by the snapshot

@@ -65,7 +65,7 @@ public final class AppliedIndex {
 
     /// Completes a future when the log is applied up to an index. A future that fails first, for
     /// example by timeout, is dropped.
-    void await(long index, CompletableFuture<Void> reached) {
+    public void await(long index, CompletableFuture<Void> reached) {
         if (applied >= index) {
             reached.complete(null);
             return;

@@ -87,6 +87,9 @@ final class MemberMetrics {
                 vitals.watchLag());
         vitals.audit().ifPresent(counts -> addAudit(all, counts));
         addMembers(all, vitals);
+        if (status.revision() == 0 && status.leader().isEmpty()) { // its log may still have data
+            all.removeIf(it -> it.name.matches("concord_store_(keys|bytes|memory_bytes|revision)"));
+        }
         return all;
     }
 

@@ -10,7 +10,9 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Key;
 import concord.core.Lifetime;
+import concord.core.Role;
 import concord.core.Settings;
+import concord.core.Status;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.audit.AuditCounts;
@@ -358,5 +360,19 @@ class MetricsTest {
                 value(
                         "concord_grpc_requests_total{method=\"concord.v1.Kv/Get\","
                                 + "status=\"OK\",}"));
+    }
+
+    @Test
+    void aMemberThatHasAppliedNothingAndHasNoLeaderDoesNotClaimToBeEmpty() {
+        for (Optional<String> leader : List.of(Optional.of("n2"), Optional.<String>empty())) {
+            Status status =
+                    new Status(
+                            "n1", Role.FOLLOWER, leader, 1, 0, 0, false, Optional.empty(), 0, 0, 0);
+            Vitals vitals = new Vitals(status, 0, 0, 0, 0, 0, Optional.empty(), List.of());
+            assertEquals(
+                    leader.isPresent(),
+                    MemberMetrics.collect(vitals, concord.memory()).stream()
+                            .anyMatch(it -> it.name.equals("concord_store_keys")));
+        }
     }
 }
