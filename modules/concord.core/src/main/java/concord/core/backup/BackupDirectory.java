@@ -404,13 +404,17 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
     }
 
     /// Applies the retention policy to a cluster's backups and removes temporary files left by
-    /// killed writers.
+    /// killed writers. Incomplete backups displace no complete ones.
     ///
     /// @return the deleted backups
     public List<Backup> cleanup(String cluster, int keepCount, Duration keepAge, Instant now) {
+        List<Backup> all = list(cluster);
+        List<Backup> complete =
+                all.stream().filter(backup -> backup.warning().isEmpty()).limit(keepCount).toList();
         List<Backup> old =
-                list(cluster).stream()
+                all.stream()
                         .skip(keepCount)
+                        .filter(backup -> !complete.contains(backup))
                         .filter(backup -> backup.createdAt().isBefore(now.minus(keepAge)))
                         .toList();
         try {

@@ -145,11 +145,12 @@ public final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /// Returns the creation time of the cluster's newest readable backup. Future timestamps from
+    /// Returns the creation time of the cluster's newest complete backup. Future timestamps from
     /// skewed clocks are ignored, so they cannot suspend the schedule.
     private Instant newest() {
         Instant now = clock.instant();
         return backups.own().stream()
+                .filter(backup -> backup.warning().isEmpty())
                 .map(Backup::createdAt)
                 .filter(time -> !time.isAfter(now))
                 .findFirst()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Backup;
 import concord.core.Backups;
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Setting;
@@ -13,12 +14,16 @@ import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
+import concord.testkit.Await;
+import concord.testkit.TestCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +83,89 @@ class ScheduledBackupsTest {
         try (Concord concord = full.open()) {
             assertFails(full, "limits.disk-reserve");
             assertEquals(good.subList(0, 1), concord.backups().list());
+        }
+    }
+
+    /// Gives a backup the name that it would have from a member without a majority.
+    private void markIncomplete(Backup backup) throws IOException {
+        Path file = directory.resolve("backups").resolve(backup.name());
+        Files.move(file, file.resolveSibling(backup.name().replace(".", "_incomplete.")));
+    }
+
+    @Test
+    void anIncompleteBackupDoesNotPostponeTheSchedule() throws IOException {
+        for (Backup backup : twoGoodBackups()) {
+            markIncomplete(backup);
+        }
+        Durable daily = member("good").with(Settings.BACKUP_INTERVAL, Duration.ofDays(1));
+        try (Concord _ = daily.open()) {
+            Durable.await(() -> !daily.events(Event.BackupMade.class).isEmpty());
+        }
+    }
+
+    @Test
+    void anIncompleteBackupDisplacesNoCompleteOne() throws IOException {
+        Backup complete = twoGoodBackups().getLast();
+        try (Concord concord =
+                scheduled("good").with(Settings.BACKUP_INTERVAL, Duration.ZERO).open()) {
+            Backups backups = concord.backups();
+            backups.create();
+            for (Backup later : backups.list().subList(0, 2)) {
+                markIncomplete(later);
+            }
+            Backup newest = backups.list().getFirst();
+            backups.cleanup();
+            assertEquals(List.of(newest, complete), backups.list());
+        }
+    }
+
+    @Test
+    void aFollowerDeletesItsOwnOldBackups() {
+        try (TestCluster cluster =
+                TestCluster.of(2)
+                        .electionTimeout(Duration.ofSeconds(1))
+                        .set("backup.interval", "1s")
+                        .set("backup.keep-count", "1")
+                        .set("backup.keep-days", "0")
+                        .start(directory)) {
+            Concord leader = cluster.awaitLeader();
+            leader.store().put("key", Value.of(1));
+            Backups follower =
+                    cluster.member(leader.status().node().equals("n1") ? "n2" : "n1").backups();
+            Backup older = follower.create();
+            follower.create();
+            Await.until("the retention", () -> follower.list().size() == 1);
+            assertTrue(follower.list().getFirst().createdAt().isAfter(older.createdAt()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberThatLeavesWarnsOfBackupsInItsDataDirectory(boolean isInside) {
+        Thread opener = Thread.currentThread(); // other tests run meanwhile
+        AtomicBoolean warned = new AtomicBoolean();
+        Logger logger = Logger.getLogger("concord");
+        logger.setFilter(line -> {
+            if (Thread.currentThread().equals(opener)
+                    && String.valueOf(line.getMessage())
+                            .startsWith("The backups are in data.dir")) {
+                warned.set(true);
+            }
+            return true;
+        });
+        Settings settings =
+                Settings.builder()
+                        .set(Settings.DATA_DIR, directory.resolve("data"))
+                        .set(
+                                Settings.BACKUP_DIR,
+                                directory.resolve(isInside ? "data/kept" : "data-kept"))
+                        .set(Settings.BACKUP_INTERVAL, Duration.ofDays(1))
+                        .set(ClusterSettings.LEAVE_ON_STOP, true)
+                        .build();
+        try (Concord _ = Concord.inMemory(settings)) {
+            assertEquals(isInside, warned.get());
+        } finally {
+            logger.setFilter(null);
         }
     }
 
