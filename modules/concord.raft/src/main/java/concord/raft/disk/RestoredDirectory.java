@@ -79,6 +79,7 @@ public final class RestoredDirectory {
         try {
             FormatFile format = new FormatFile(root);
             format.put(STAGE, UNFINISHED);
+            new SecretNote(directory).set(true);
             Files.createDirectories(directory.raft());
             if (peers.size() > 1) {
                 Files.createDirectory(directory.restored());

@@ -2,8 +2,8 @@ package concord.raft.disk;
 
 import java.io.IOException;
 
-/// The note in the `format` file that a member entered its cluster with a secret, and no
-/// placeholder.
+/// The note in the `format` file that a member has no need for a placeholder: it entered its
+/// cluster with a real secret, or was restored into a new one.
 ///
 /// @param directory the member's directory
 public record SecretNote(DataDirectory directory) {

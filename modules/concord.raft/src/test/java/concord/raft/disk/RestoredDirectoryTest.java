@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.spi.Image;
 import concord.core.spi.Position;
+import concord.raft.config.ClusterSecrets;
 import concord.raft.peer.MemberList;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,6 +49,18 @@ class RestoredDirectoryTest {
                 settings(),
                 MemberList.parse("a@127.0.0.1:1"),
                 new Unwritable(dies, Position.START));
+    }
+
+    @Test
+    void aRestoredClusterIsNewAndSoRefusesAPlaceholderAsItsSecret() throws IOException {
+        restore("a@127.0.0.1:1", () -> {});
+        Settings given =
+                settings().toBuilder().set(ClusterSettings.SECRET, "${CLUSTER_SECRET}").build();
+        try (DataDirectory directory = DataDirectory.open(root, "a", "concord")) {
+            assertThrows(
+                    ConcordException.OpenFailed.class,
+                    () -> ClusterSecrets.checked(given, directory));
+        }
     }
 
     @Test
