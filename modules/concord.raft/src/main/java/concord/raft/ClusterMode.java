@@ -486,7 +486,10 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public Optional<String> problem() {
-        return discovery.problem();
+        boolean isBehind = Optional.ofNullable(opening).filter(it -> !it.canServe()).isPresent();
+        return isBehind
+                ? Optional.of("this member is catching up with the leader")
+                : discovery.problem();
     }
 
     @Override

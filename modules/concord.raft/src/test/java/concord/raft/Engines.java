@@ -11,6 +11,7 @@ import concord.core.spi.Event;
 import concord.core.spi.Surroundings;
 import concord.testkit.FreePorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +20,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /// A cluster of engines whose machine is a [Tally], so that a test can propose what core would not.
 final class Engines implements AutoCloseable {
 
     final List<Event.Diverged> divergences = new CopyOnWriteArrayList<>();
+    volatile Duration applyDelay = Duration.ZERO;
     private final Path directory;
     private final Map<String, Map<String, String>> settings;
     private final Map<String, String> addresses = new TreeMap<>();
@@ -78,6 +81,8 @@ final class Engines implements AutoCloseable {
     private void hear(Event event) {
         if (event instanceof Event.Diverged diverged) {
             divergences.add(diverged);
+        } else if (event instanceof Event.Applied) {
+            LockSupport.parkNanos(applyDelay.toNanos());
         }
     }
 
