@@ -126,7 +126,11 @@ public final class LocalMember implements AutoCloseable {
                 new FirstRestore(backups, calls, machine, settings, System.getLogger("concord"))
                         .run();
             } catch (RuntimeException | Error e) {
+                boolean wasInterrupted = Thread.interrupted(); // the member must still leave
                 closeStore();
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
                 throw e;
             }
         }
