@@ -125,9 +125,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         this.name = settings.get(Settings.CLUSTER_NAME);
         Duration silence = RatisConfiguration.electionTimeoutMax(settings);
-        if (hasAutopilot) {
-            GroupFiles.undoUnansweredJoin(directory);
-        }
+
         this.known = directory.cluster();
         if (known.isPresent()) {
             new GroupFiles(directory, known.get()).requireAll(); // before anything listens
@@ -164,7 +162,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         followers,
                         new AppendReceiver(),
                         serializing,
-                        hasAutopilot);
+                        this::dismissed);
         Transport transport =
                 Transport.grpc(
                         settings, directory.raft(), service, parts, surroundings.wire(), tls);
@@ -361,8 +359,13 @@ final class ClusterMode extends RatisMode implements ClusterView {
                                 Watchdog.Step.SYNC,
                                         Progress.towards(lastLogIndex(), raft.syncedIndex()),
                                 Watchdog.Step.STORE, serializing.progress(),
-                                Watchdog.Step.APPLY, Progress.towards(committed, applied),
-                                Watchdog.Step.RECEIVE, Progress.towards(atLeader, committed)));
+                                Watchdog.Step.APPLY,
+                                        Progress.towards(
+                                                member.logMachine().isLoading()
+                                                        ? applied
+                                                        : committed,
+                                                applied),
+                                Watchdog.Step.RECEIVE, Progress.towards(atLeader, applied)));
         stalledLeader.tick();
     }
 
@@ -371,7 +374,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
         return new Fitness(
                 process,
                 Optional.ofNullable(opening).filter(Opening::canServe).isEmpty(),
-                watchdog.problem().or(member.disk()::problem).orElse(""),
+                watchdog.problem()
+                        .or(cluster == null ? member.disk()::probe : member.disk()::problem)
+                        .orElse(""),
                 watchdog.isStalled(),
                 watchdog.latencyMillis(),
                 committedIndex());
@@ -571,6 +576,12 @@ final class ClusterMode extends RatisMode implements ClusterView {
             return own.isRemoved() ? Optional.of(removal.failure(name)) : raft.failure();
         }
         return removalDetector.tick(raft.failure(), maintenance.shouldAskWhyNoLeader());
+    }
+
+    /// With the autopilot, such a member asks to join again.
+    private boolean dismissed() {
+        removal.dismissed();
+        return !hasAutopilot;
     }
 
     private void checkStates() {

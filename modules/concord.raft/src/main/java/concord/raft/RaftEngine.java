@@ -203,8 +203,6 @@ final class RaftEngine implements Engine, Seating, Surviving, LogListener {
         Optional<Path> segments = mode.segments();
         if (segments.isPresent()) {
             TailRepair.repair(segments.get(), directory.repaired(), observer);
-        } else {
-            disk.check(); // a leader asks before it adds this member
         }
         try {
             mode.start();

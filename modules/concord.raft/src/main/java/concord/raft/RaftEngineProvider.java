@@ -17,6 +17,7 @@ import concord.raft.config.NetworkSettings;
 import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
+import concord.raft.disk.GroupFiles;
 import concord.raft.disk.RestoredDirectory;
 import concord.raft.form.Capabilities;
 import concord.raft.peer.MemberList;
@@ -70,6 +71,9 @@ public final class RaftEngineProvider implements EngineProvider {
                         settings.get(Settings.CLUSTER_NAME));
         @Nullable RaftEngine engine = null;
         try {
+            if (settings.get(ClusterSettings.AUTOPILOT)) {
+                GroupFiles.undoUnansweredJoin(directory);
+            }
             Settings checked = ClusterSecrets.checked(settings, directory);
             engine =
                     new RaftEngine(

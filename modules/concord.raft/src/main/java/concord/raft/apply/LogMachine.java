@@ -395,6 +395,11 @@ public final class LogMachine extends BaseStateMachine
         return hasSkipped ? last : getLastAppliedTermIndex();
     }
 
+    /// Whether it is loading a snapshot from the leader, which may take minutes.
+    public boolean isLoading() {
+        return isLoading;
+    }
+
     /// Whether the state can no longer follow the log, in which case Ratis is about to close.
     public boolean isBroken() {
         return broken;

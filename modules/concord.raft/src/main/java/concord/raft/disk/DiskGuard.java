@@ -54,6 +54,16 @@ public final class DiskGuard {
         return Optional.ofNullable(refused).map(this::message);
     }
 
+    /// Like [#problem], but looks at the disk. [#check] does not run while a member waits to be
+    /// added.
+    public Optional<String> probe() {
+        try {
+            return Optional.ofNullable(refusedAt(space.usableBytes())).map(this::message);
+        } catch (IOException e) {
+            return Optional.of("the disk of data.dir cannot be read: " + e.getMessage());
+        }
+    }
+
     private String message(Refused what) {
         String text =
                 switch (what) {

@@ -1,6 +1,7 @@
 package concord.raft.form;
 
 import concord.core.ConcordException;
+import concord.core.Settings;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -67,13 +68,20 @@ public final class CommonCapabilities {
         }
     }
 
-    /// Records a member's introduction. While it is opening, its earlier limits stay in force.
+    /// Records a member's introduction. While it is opening, its earlier limits stay in force,
+    /// except that no value may be too large for it to receive.
     public synchronized void heard(Introduction told) {
         Capabilities reported = told.capabilities();
+        Capabilities earlier = of(told.node());
+        long receivable =
+                Math.max(reported.valueMaxBytes(), Settings.VALUE_MAX_BYTES.defaultValue());
         heard(
                 told.node(),
                 told.fitness().isOpening()
-                        ? of(told.node()).reading(reported.commandFormat())
+                        ? new Capabilities(
+                                reported.commandFormat(),
+                                Math.min(earlier.valueMaxBytes(), receivable),
+                                earlier.storeMaxBytes())
                         : reported);
     }
 

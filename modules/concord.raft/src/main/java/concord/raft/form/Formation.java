@@ -282,7 +282,7 @@ public final class Formation {
             return;
         }
         List<String> clusters = others.clusters(name);
-        if (rules.autopilot && clusters.size() > 1) {
+        if (rules.autopilot && clusters.size() > 1 && member.filter(others::prevails).isEmpty()) {
             waiting.say(
                     "Waiting to join, since discovery finds "
                             + clusters.size()

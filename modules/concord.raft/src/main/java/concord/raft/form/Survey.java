@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The replies of all discovered addresses to a request for their introductions.
@@ -57,6 +58,20 @@ public record Survey(Map<Endpoint, Introduction> answers, List<String> silent) {
     /// Whether the cluster of an agreement exists.
     boolean provesCluster(Agreement agreed) {
         return has(it -> it.isAdmitted() && it.cluster().equals(agreed.cluster()));
+    }
+
+    /// Whether only this member's cluster has a leader, and it has most of the members that were
+    /// found. The others are then left over from before a recovery.
+    boolean prevails(Introduction member) {
+        Map<Boolean, List<Introduction>> same =
+                answers.values().stream()
+                        .filter(it -> it.isAdmitted() && it.name().equals(member.name()))
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> it.cluster().equals(member.cluster())));
+        List<Introduction> strangers = same.getOrDefault(false, List.of());
+        return same.getOrDefault(true, List.of()).size() > strangers.size()
+                && strangers.stream().noneMatch(it -> it.problem().isEmpty());
     }
 
     /// The clusters of this name, each as its id and the address of one member.

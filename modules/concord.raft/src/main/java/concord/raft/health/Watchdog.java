@@ -26,7 +26,7 @@ public final class Watchdog {
         /// The only step that depends on another member, and so does not make this one stalled.
         RECEIVE(
                 "the leader's next entry",
-                "Unless a snapshot is on its way, check the connection from the leader");
+                "Unless this member is receiving or loading a snapshot, check the connection from the leader");
 
         private final String overdue;
 

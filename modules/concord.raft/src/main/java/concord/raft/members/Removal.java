@@ -19,6 +19,7 @@ public final class Removal {
 
     private final String node;
     private volatile boolean wasIn;
+    private volatile boolean isDismissed;
 
     /// @param node the member's name
     public Removal(String node) {
@@ -30,6 +31,15 @@ public final class Removal {
         if (has(Lineup.everyone(configuration))) {
             wasIn = true;
         }
+    }
+
+    /// Records that a leader has refused this member as a candidate, because it was removed.
+    public void dismissed() {
+        isDismissed = true;
+    }
+
+    boolean isDismissed() {
+        return isDismissed;
     }
 
     /// Whether the newest local configuration shows the removal. It must be applied and not joint.

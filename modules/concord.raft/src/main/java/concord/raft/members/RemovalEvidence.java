@@ -42,7 +42,8 @@ public final class RemovalEvidence {
     public boolean isRemoved() {
         Optional<RaftConfiguration> now = view.raft().configuration();
         return now.isPresent()
-                && (removal.isToldBy(now.get(), applied.get())
+                && (removal.isDismissed()
+                        || removal.isToldBy(now.get(), applied.get())
                         || view.others().stream().anyMatch(other -> isToldBy(other, now.get())));
     }
 

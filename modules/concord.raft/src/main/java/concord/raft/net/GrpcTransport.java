@@ -2,6 +2,7 @@ package concord.raft.net;
 
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -25,14 +26,15 @@ public final class GrpcTransport implements RpcType {
     /// @param followers tracks them while this member leads
     /// @param receiver takes in appends while it follows
     /// @param serializing orders the requests that it receives
-    /// @param rejoins whether this member asks to join again if it was removed
+    /// @param dismissed called when a leader says that this member was removed; returns whether
+    ///   Raft is to shut down
     public record Parts(
             Links links,
             Addresses addresses,
             Followers followers,
             AppendReceiver receiver,
             SerializingInterceptor serializing,
-            boolean rejoins) {}
+            BooleanSupplier dismissed) {}
 
     // Ratis exits the process when it cannot listen, and also when any application thread dies. A
     // library must do neither.

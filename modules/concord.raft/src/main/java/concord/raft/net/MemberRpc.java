@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -35,13 +36,13 @@ final class MemberRpc implements GrpcServices {
     private final GrpcServices server;
     private final Links links;
     private final Addresses addresses;
-    private final boolean rejoins;
+    private final BooleanSupplier dismissed;
 
     MemberRpc(GrpcServices server, GrpcTransport.Parts parts) {
         this.server = server;
         this.links = parts.links();
         this.addresses = parts.addresses();
-        this.rejoins = parts.rejoins();
+        this.dismissed = parts.dismissed();
     }
 
     /// Called for every configuration in the log, including repeated ones.
@@ -58,7 +59,9 @@ final class MemberRpc implements GrpcServices {
                         RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
                         request.getServerRequest(),
                         request);
-        return rejoins ? reply.toBuilder().setShouldShutdown(false).build() : reply;
+        return reply.getShouldShutdown() && !dismissed.getAsBoolean()
+                ? reply.toBuilder().setShouldShutdown(false).build()
+                : reply;
     }
 
     /// The reply is often lost, because a leader that hands over closes at once. Ratis would log

@@ -93,7 +93,7 @@ public final class Reunion {
             if (own.isWaiting()) {
                 waiting.say(
                         ("Waiting for %s of the %s restored members to agree on their cluster.%s"
-                                        + " Restore and start them all. If the cluster already runs, remove this member there and add it with an empty directory.")
+                                        + " Restore and start them all. If the cluster already runs, remove this member there and add it with an empty directory. If it has lost its majority, use concord cluster recover.")
                                 .formatted(majority, members.size(), String.join("", obstacles)));
                 waiting.requireTime();
                 pause();

@@ -114,6 +114,20 @@ class CommonCapabilitiesTest {
     }
 
     @Test
+    void anOpeningMemberLimitsOnlyWhatItCouldNotReceive() {
+        var large =
+                new CommonCapabilities("n1", new Capabilities(6, 64L << 20, 5000), reached::get);
+        large.members(List.of("n1", "n2"));
+        large.heard(
+                new Introduction("n2", "test", "", "", List.of(), 3)
+                        .with(
+                                new Capabilities(6, 10, 10),
+                                new Fitness("p", true, "", false, 0, 0)));
+        assertEquals(
+                new Capabilities(6, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
+    }
+
+    @Test
     void anIntroductionCarriesThemAndOneOfTheFirstReleaseNone() {
         Introduction told = new Introduction("n1", "test", "", "", List.of(), 3);
         assertEquals(Capabilities.UNREPORTED, told.capabilities());

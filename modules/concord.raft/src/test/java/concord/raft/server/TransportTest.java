@@ -89,7 +89,7 @@ class TransportTest {
                                 new Followers(),
                                 new AppendReceiver(),
                                 new SerializingInterceptor(),
-                                false),
+                                () -> true),
                         Surroundings.Wire.OPEN,
                         null);
         NettyServerBuilder builder =
