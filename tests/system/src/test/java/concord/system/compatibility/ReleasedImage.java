@@ -6,28 +6,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The image of the last release: made from the repository's own history the first time that it is
-/// asked for, and kept below `target`.
-final class ReleasedImage {
+/// The image of a release: made from the repository's own history the first time that it is asked
+/// for, and kept below `target`.
+enum ReleasedImage {
+    V0_1_0("08d06504"),
+    V0_2_0("09e63870");
 
-    /// The commit of the last release. Each release puts its own here.
-    private static final String COMMIT = "08d06504";
+    private final String commit;
 
-    /// An existing image to use instead.
-    private static final String GIVEN = System.getProperty("concord.released", "");
+    ReleasedImage(String commit) {
+        this.commit = commit;
+    }
 
-    private ReleasedImage() {}
-
-    /// Its launcher.
-    static Path concord() throws IOException, InterruptedException {
-        if (!GIVEN.isEmpty()) {
-            return Path.of(GIVEN).resolve("bin/concord");
+    /// Its launcher. `-Dconcord.released.COMMIT=` names an existing image to use instead.
+    synchronized Path concord() throws IOException, InterruptedException {
+        String given = System.getProperty("concord.released." + commit, "");
+        if (!given.isEmpty()) {
+            return Path.of(given).resolve("bin/concord");
         }
-        Path source = Image.ROOT.resolve("target/released-" + COMMIT).toAbsolutePath();
+        Path source = Image.ROOT.resolve("target/released-" + commit).toAbsolutePath();
         Path whole = source.resolve("whole");
         if (!Files.exists(whole)) {
             Files.createDirectories(source);
-            run(Image.ROOT, "git archive " + COMMIT + " | tar -x -C '" + source + "'");
+            run(Image.ROOT, "git archive " + commit + " | tar -x -C '" + source + "'");
             run(source, "sed -i '/image.Training/d; s/zip-9/zip-0/' jlink/src/main/sh/make-image");
             run(source, "./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package");
             Files.createFile(whole);
@@ -45,7 +46,7 @@ final class ReleasedImage {
                         .waitFor();
         if (code != 0) {
             throw new AssertionError(
-                    "the last release cannot be built: '"
+                    "the release cannot be built: '"
                             + command
                             + "' ended with "
                             + code

@@ -3,8 +3,11 @@ package concord.system.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import concord.client.Client;
+import concord.core.ConcordException;
 import concord.core.Entry;
+import concord.core.Member;
 import concord.core.Range;
+import concord.core.Role;
 import concord.core.Value;
 import concord.image.HttpApi;
 import concord.image.Image;
@@ -25,11 +28,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Three members of the last release are upgraded one by one while callers write.
+/// Three members of a release are upgraded one by one while callers write.
 @Tag("long")
 @Tag("system")
 class UpgradeIT {
@@ -51,7 +55,7 @@ class UpgradeIT {
     @ParameterizedTest(name = "TLS: {0}")
     @ValueSource(booleans = {false, true})
     void nothingThatWasAcknowledgedIsLostAndNoMemberStops(boolean tls) throws Exception {
-        Path old = ReleasedImage.concord();
+        Path old = ReleasedImage.V0_1_0.concord();
         try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, options(tls));
                 Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
             progress(callers);
@@ -93,20 +97,86 @@ class UpgradeIT {
             cluster.restart(leader, Image.CONCORD);
             progress(callers);
 
-            Set<String> written = new HashSet<>(callers.end());
-            System.out.println("upgraded one by one: " + callers);
-            for (String id : cluster.ids()) {
-                try (Client client = Client.connect(cluster.http(id).toString());
-                        Stream<Entry> entries =
-                                client.store().stream(Range.all().withoutValues())) {
-                    Set<String> lost = new HashSet<>(written);
-                    entries.forEach(entry -> lost.remove(entry.key().text().orElseThrow()));
-                    assertEquals(Set.of(), lost, id);
-                }
+            assertNothingIsLost(cluster, callers);
+        }
+    }
+
+    /// Each build leads while members of the other restart, leave, and join with or without a disk.
+    @Test
+    void theAutopilotTakesAClusterWithASecretThroughAnUpgrade() throws Exception {
+        Path old = ReleasedImage.V0_2_0.concord();
+        List<String> options = new ArrayList<>(OPTIONS);
+        options.add("--cluster-autopilot=true");
+        options.add("--cluster-leave-on-stop=true");
+        options.add("--cluster-secret=7c41e0b95ad2486f93b1");
+        try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, options);
+                Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
+            settle(cluster, callers, "n1");
+            upgrade(cluster, "n2");
+            settle(cluster, callers, "n1");
+            replace(cluster, "n3", Image.CONCORD);
+            settle(cluster, callers, "n2");
+
+            replace(cluster, "n3", old); // the rollout is taken back
+            settle(cluster, callers, "n2");
+            assertEquals(0, cluster.stop("n1"));
+            cluster.restart("n1", old);
+            settle(cluster, callers, "n2");
+
+            cluster.kill("n3"); // it keeps its seat
+            cluster.restart("n3", Image.CONCORD);
+            settle(cluster, callers, "n1");
+            upgrade(cluster, "n1");
+            settle(cluster, callers, "n1");
+            assertNothingIsLost(cluster, callers);
+        }
+    }
+
+    private void replace(ProcessCluster cluster, String id, Path build) throws IOException {
+        assertEquals(0, cluster.stop(id), id);
+        Files.move(directory.resolve(id), Files.createTempDirectory(directory, "gone").resolve(id));
+        cluster.restart(id, build);
+    }
+
+    /// Waits until all three vote under this leader, and callers write.
+    private static void settle(ProcessCluster cluster, Callers callers, String leader) {
+        try (Client client = Client.connect(cluster.http(leader).toString())) {
+            Await.until(
+                    () -> "three voters under " + leader + ": " + client.cluster().members(),
+                    Image.PATIENCE,
+                    () -> leadsThreeVoters(client));
+        }
+        progress(callers);
+    }
+
+    private static boolean leadsThreeVoters(Client client) {
+        try {
+            List<Member> members = client.cluster().members();
+            if (members.size() != 3 || members.stream().anyMatch(it -> it.role() == Role.LEARNER)) {
+                return false;
             }
-            for (String id : cluster.ids()) {
-                assertEquals(0, cluster.stop(id), id);
+            client.cluster().transfer(client.status().node());
+            return true;
+        } catch (ConcordException e) {
+            IO.println("not settled yet: " + e);
+            return false;
+        }
+    }
+
+    private static void assertNothingIsLost(ProcessCluster cluster, Callers callers)
+            throws InterruptedException {
+        Set<String> written = new HashSet<>(callers.end());
+        System.out.println("upgraded one by one: " + callers);
+        for (String id : cluster.ids()) {
+            try (Client client = Client.connect(cluster.http(id).toString());
+                    Stream<Entry> entries = client.store().stream(Range.all().withoutValues())) {
+                Set<String> lost = new HashSet<>(written);
+                entries.forEach(entry -> lost.remove(entry.key().text().orElseThrow()));
+                assertEquals(Set.of(), lost, id);
             }
+        }
+        for (String id : cluster.ids()) {
+            assertEquals(0, cluster.stop(id), id);
         }
     }
 
