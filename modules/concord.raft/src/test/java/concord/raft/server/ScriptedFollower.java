@@ -133,12 +133,16 @@ final class ScriptedFollower implements AutoCloseable {
         return server.installSnapshot(request.build()).getResult();
     }
 
+    RaftServer.Division division() throws IOException {
+        return server.getDivision(group);
+    }
+
     List<String> voters() throws IOException {
-        return Lineup.names(server.getDivision(group).getRaftConf().getCurrentPeers());
+        return Lineup.names(division().getRaftConf().getCurrentPeers());
     }
 
     RaftLog log() throws IOException {
-        return server.getDivision(group).getRaftLog();
+        return division().getRaftLog();
     }
 
     @Override

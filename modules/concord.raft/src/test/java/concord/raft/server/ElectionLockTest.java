@@ -1,0 +1,91 @@
+package concord.raft.server;
+
+import static concord.raft.server.ScriptedFollower.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import concord.testkit.Await;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The thread of an election must not act while the member handles another's request. The tests
+/// hold the member's lock as such a request does, which only reflection allows without a race.
+@Timeout(60)
+class ElectionLockTest {
+
+    private ScriptedFollower member;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        member = new ScriptedFollower(directory);
+        member.append(1, null, entry(1, 0, "a"));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        member.close();
+    }
+
+    /// Otherwise it could vote for itself and for another candidate in one term.
+    @Test
+    void itDoesNotVoteDuringARequest() throws Exception {
+        RaftServer.Division server = member.division();
+        synchronized (server) {
+            call(server, "changeToCandidate", false);
+            awaitBlockedElection(server);
+            assertEquals(1, server.getInfo().getCurrentTerm());
+        }
+    }
+
+    @Test
+    void aVictoryDoesNotCountInALaterTerm() throws Exception {
+        RaftServer.Division server = member.division();
+        Thread winner;
+        synchronized (server) {
+            call(server, "changeToCandidate", true);
+            winner = awaitBlockedElection(server);
+            call(server, "changeToFollowerAndPersistMetadata", 5L, false, "another's election");
+            call(server, "setRole", RaftPeerRole.CANDIDATE, "the next timeout");
+        }
+        winner.join();
+        assertFalse(server.getInfo().isLeader());
+    }
+
+    private static Thread awaitBlockedElection(RaftServer.Division server) {
+        Thread election =
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(it ->
+                                it.getName().startsWith(server.getMemberId() + "-LeaderElection"))
+                        .findAny()
+                        .orElseThrow();
+        Await.until(
+                "its wait for the lock",
+                () ->
+                        ManagementFactory.getThreadMXBean()
+                                        .getThreadInfo(election.threadId())
+                                        .getLockOwnerId()
+                                == Thread.currentThread().threadId());
+        return election;
+    }
+
+    private static void call(Object server, String name, Object... arguments)
+            throws ReflectiveOperationException {
+        Method method =
+                Stream.of(server.getClass().getDeclaredMethods())
+                        .filter(it -> it.getName().equals(name))
+                        .findAny()
+                        .orElseThrow();
+        method.setAccessible(true);
+        method.invoke(server, arguments);
+    }
+}
