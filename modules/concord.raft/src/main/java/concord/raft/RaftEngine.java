@@ -483,7 +483,7 @@ final class RaftEngine implements Engine, Seating, Surviving, LogListener {
     /// shrunk.
     private void maintainLog() throws IOException {
         logMachine.recordCommit();
-        if (++ticks % TICKS_PER_PURGE == 0) {
+        if (ticks++ % TICKS_PER_PURGE == 0) {
             purgeLog();
             logMachine.recordSyncedIndex();
         }

@@ -252,6 +252,14 @@ public final class LogMachine extends BaseStateMachine
         }
     }
 
+    /// Called by Ratis, which writes the next entries only after the result.
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        return CompletableFuture.runAsync(
+                () -> progress().ifPresent(it -> it.recordTruncation(index)),
+                Thread.ofPlatform().daemon()::start);
+    }
+
     /// Records how far the log is synced.
     public void recordSyncedIndex() {
         LogProgress known = progress;

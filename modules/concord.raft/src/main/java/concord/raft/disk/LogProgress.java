@@ -6,6 +6,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
 
 /// Log state that Ratis loses on restart: which entries were committed, and how far the log is
 /// synced.
@@ -26,6 +27,9 @@ public final class LogProgress implements AutoCloseable {
         this.hadCommits = StoredMembership.hasApplied(group);
         this.committed = new CommitNote(group);
         this.synced = new SyncedIndex(group);
+        if (Segments.in(group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME)).all().isEmpty()) {
+            synced.limit(RaftLog.INVALID_LOG_INDEX);
+        }
     }
 
     public RaftLog log() throws IOException {
@@ -92,6 +96,15 @@ public final class LogProgress implements AutoCloseable {
             synced.note(log().getFlushIndex());
         } catch (IOException | IllegalStateException e) {
             LOG.log(System.Logger.Level.DEBUG, "the member is starting or closing", e);
+        }
+    }
+
+    /// Records that the entries from an index on are about to be replaced by unsynced ones.
+    public void recordTruncation(long index) {
+        try {
+            synced.limit(index - 1);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot lower the synced index", e);
         }
     }
 

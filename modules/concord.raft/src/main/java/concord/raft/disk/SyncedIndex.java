@@ -14,21 +14,21 @@ import java.nio.file.StandardOpenOption;
 /// while an earlier one does not. Neither was acknowledged, but the log does not show that. Entries
 /// up to the recorded index may have been.
 ///
-/// The file is periodically overwritten in place without a sync: its value is true whenever it
-/// reaches the disk, and a stale value only claims less. It holds one long and its complement,
-/// within one sector.
+/// The file is periodically overwritten in place. A higher value needs no sync, since a stale one
+/// only claims less. It holds one long and its complement, within one sector.
 final class SyncedIndex implements AutoCloseable {
 
     /// The value when no index is recorded: the whole log may have been acknowledged.
     static final long UNKNOWN = Long.MAX_VALUE;
 
     private final FileChannel file;
-    private long noted = UNKNOWN;
+    private long noted;
 
     /// @param group the directory of the group
     SyncedIndex(Path group) throws IOException {
         Path path = path(group);
         boolean isNew = !Files.exists(path);
+        this.noted = read(group);
         this.file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (isNew) {
             write(UNKNOWN);
@@ -63,11 +63,19 @@ final class SyncedIndex implements AutoCloseable {
     }
 
     /// @param index the last synced entry; may decrease when an old leader's entries are replaced
-    void note(long index) throws IOException {
+    synchronized void note(long index) throws IOException {
         if (index != noted) {
             write(index);
+            if (index < noted) {
+                file.force(false);
+            }
             noted = index;
         }
+    }
+
+    /// Claims no entry after this one.
+    synchronized void limit(long index) throws IOException {
+        note(Math.min(noted, index));
     }
 
     private void write(long index) throws IOException {
