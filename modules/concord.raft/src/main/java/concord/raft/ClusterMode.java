@@ -83,6 +83,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Discovery discovery;
     private final Links links;
     private final Followers followers = new Followers();
+    private final AppendReceiver receiver = new AppendReceiver();
     private final SerializingInterceptor serializing = new SerializingInterceptor();
     private final String process = UUID.randomUUID().toString();
     private final Consent consent;
@@ -157,12 +158,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                         new PeerRequestHandler(this, self.id(), name, consent, followers, member));
         var parts =
                 new GrpcTransport.Parts(
-                        links,
-                        addresses,
-                        followers,
-                        new AppendReceiver(),
-                        serializing,
-                        this::dismissed);
+                        links, addresses, followers, receiver, serializing, this::dismissed);
         Transport transport =
                 Transport.grpc(
                         settings, directory.raft(), service, parts, surroundings.wire(), tls);
@@ -338,6 +334,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void maintain() {
         noteMembers();
+        activateWithoutLeader();
         router.watch();
         maintenance.tick();
         announcer.tick();
@@ -345,6 +342,18 @@ final class ClusterMode extends RatisMode implements ClusterView {
         Optional.ofNullable(reception).ifPresent(Reception::tick);
         autopilot().ifPresent(Autopilot::tick);
         Optional.ofNullable(enrolment).ifPresent(Enrolment::tick);
+    }
+
+    /// The leader may have made this member a voter and failed before it could tell it. A log that
+    /// reaches the join elects no candidate that takes this member for its predecessor.
+    private void activateWithoutLeader() {
+        if (!receiver.isFollowing()
+                && raft.configuration()
+                        .map(RaftConfiguration::getLogEntryIndex)
+                        .filter(it -> consent.followsJoin(Math.min(it, raft.syncedIndex())))
+                        .isPresent()) {
+            raft.activate();
+        }
     }
 
     @Override

@@ -105,6 +105,15 @@ public final class Consent {
         return agreed != null && index < agreed.joinedAt();
     }
 
+    /// Whether a configuration is known to be the one that this member was added to, or a later
+    /// one.
+    public synchronized boolean followsJoin(long index) {
+        Agreement agreed = agreement;
+        return agreed != null
+                && agreed.joinedAt() != Agreement.UNKNOWN
+                && index >= agreed.joinedAt();
+    }
+
     synchronized @Nullable Agreement agreed() {
         return agreement;
     }

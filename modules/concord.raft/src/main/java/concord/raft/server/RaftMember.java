@@ -32,6 +32,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.NewServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
@@ -148,6 +149,11 @@ public final class RaftMember {
         return ready && info.getCurrentTerm() == term
                 ? OptionalLong.of(term)
                 : OptionalLong.empty();
+    }
+
+    /// Lets a new member answer candidates, which Ratis does only once a leader has said so.
+    public void activate() {
+        Optional.ofNullable(division).ifPresent(NewServer::activate);
     }
 
     /// Whether this member has won an election, even if it cannot serve yet.
