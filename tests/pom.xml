@@ -21,6 +21,7 @@
     <module>java21</module>
     <module>fuzz</module>
     <module>stress</module>
+    <module>simulation</module>
     <module>reliability/agent</module>
     <module>reliability</module>
     <module>bench</module>

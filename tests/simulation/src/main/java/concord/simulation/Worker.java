@@ -1,0 +1,68 @@
+package concord.simulation;
+
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.weave.Bug;
+import concord.simulation.weave.ProgramLoader;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.ObjectOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/// The main class of a JVM that simulates. It reads seeds, and writes their outcomes.
+final class Worker {
+
+    private static final Duration STEP_LIMIT = Duration.ofSeconds(30);
+
+    private Worker() {}
+
+    /// @param arguments the bug to plant
+    @SuppressWarnings("unchecked") // the class is in another loader, and cannot be named here
+    static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        ClassLoader loader = new ProgramLoader(Bug.valueOf(arguments[0]));
+        Thread.currentThread().setContextClassLoader(loader);
+        var simulation =
+                (LongFunction<Outcome>)
+                        loader.loadClass("concord.simulation.world.Simulation")
+                                .getConstructor()
+                                .newInstance();
+        Thread.ofPlatform().daemon().start(Worker::watch);
+        var seeds = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
+        var outcomes = new ObjectOutputStream(System.out);
+        outcomes.flush();
+        for (String seed = seeds.readLine(); seed != null; seed = seeds.readLine()) {
+            outcomes.writeObject(simulation.apply(Long.parseLong(seed)));
+            outcomes.writeBoolean(isWornOut());
+            outcomes.reset();
+            outcomes.flush();
+        }
+    }
+
+    /// A thread that is abandoned at a monitor is never collected, and keeps its member alive.
+    private static boolean isWornOut() {
+        return java.lang.management.ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(it -> it.getName().equals("Tenured Gen"))
+                .map(it -> it.getCollectionUsage())
+                .anyMatch(it -> it.getUsed() > it.getMax() / 4 * 3);
+    }
+
+    /// A thread that spins, or blocks while it is pinned, stops the whole simulation.
+    private static void watch() {
+        while (true) {
+            Optional<Long> before = Scheduler.find().map(Scheduler::trace);
+            java.util.concurrent.locks.LockSupport.parkNanos(STEP_LIMIT.toNanos());
+            Optional<Scheduler> stuck =
+                    Scheduler.find().filter(it -> before.equals(Optional.of(it.trace())));
+            if (stuck.isPresent()) {
+                System.err.println("A simulated thread has not given up the processor for 30 s:");
+                Stream.of(stuck.get().thread().getStackTrace())
+                        .forEach(it -> System.err.println("    " + it));
+                Runtime.getRuntime().halt(1);
+            }
+        }
+    }
+}

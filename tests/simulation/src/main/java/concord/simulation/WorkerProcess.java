@@ -1,0 +1,97 @@
+package concord.simulation;
+
+import concord.simulation.weave.Bug;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A [Worker], which is started when it is needed and replaced when it is worn out.
+final class WorkerProcess implements AutoCloseable {
+
+    private static final String SHADED = "-Dorg.apache.ratis.thirdparty.io.";
+
+    /// Nothing that the program can see may depend on this machine, or on earlier seeds.
+    private static final List<String> OPTIONS =
+            List.of(
+                    "-Xms2g",
+                    "-Xmx2g",
+                    "-Xmn600m",
+                    "-XX:+UseSerialGC",
+                    "-XX:ActiveProcessorCount=2",
+                    "-XX:+UnlockExperimentalVMOptions",
+                    "-XX:hashCode=2",
+                    "-XX:+DisplayVMOutputToStderr",
+                    "-Xlog:disable",
+                    "-XX:MaxJavaStackTraceDepth=20",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    "-Djdk.trackAllThreads=false",
+                    "-Duser.language=en",
+                    "-Duser.timezone=UTC",
+                    SHADED + "netty.transport.noNative=true",
+                    SHADED + "netty.noUnsafe=true",
+                    SHADED + "netty.allocator.type=unpooled",
+                    SHADED + "netty.noPreferDirect=true",
+                    SHADED + "netty.leakDetection.level=disabled",
+                    SHADED + "netty.recycler.maxCapacityPerThread=0",
+                    SHADED + "netty.machineId=02:00:00:00:00:01",
+                    SHADED + "netty.processId=1",
+                    SHADED + "grpc.netty.useCustomAllocator=false");
+
+    private record Running(Process process, ObjectInputStream outcomes) {}
+
+    private final List<String> command = new ArrayList<>();
+    private @Nullable Running running;
+
+    WorkerProcess(List<String> options, Bug bug) {
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(OPTIONS);
+        command.addAll(options);
+        command.addAll(
+                List.of(
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Worker.class.getName(),
+                        bug.name()));
+    }
+
+    Outcome run(long seed) {
+        try {
+            if (running == null) {
+                Process process =
+                        new ProcessBuilder(command)
+                                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                                .start();
+                running = new Running(process, new ObjectInputStream(process.getInputStream()));
+            }
+            running.process.outputWriter().append(seed + "\n").flush();
+            Outcome outcome = (Outcome) running.outcomes.readObject();
+            if (running.outcomes.readBoolean()) {
+                close();
+            }
+            return outcome;
+        } catch (IOException | ClassNotFoundException e) {
+            close();
+            return new Outcome(
+                    seed,
+                    0,
+                    0,
+                    "the simulating JVM has ended; see its output above (" + e + ")",
+                    Set.of(),
+                    Set.of(),
+                    List.of());
+        }
+    }
+
+    @Override
+    public void close() {
+        if (running != null) {
+            running.process.destroy();
+            running.process.onExit().join();
+            running = null;
+        }
+    }
+}

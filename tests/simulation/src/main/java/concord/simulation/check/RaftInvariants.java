@@ -1,0 +1,154 @@
+package concord.simulation.check;
+
+import concord.simulation.RareState;
+import concord.simulation.disk.Disk;
+import concord.simulation.kernel.Scheduler;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ConfigurationHooks;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.jspecify.annotations.Nullable;
+
+/// The safety of one cluster's consensus, checked at each step that could break it (Raft paper,
+/// figure 3).
+public final class RaftInvariants {
+
+    /// @param term the term of the leader that committed it
+    private record Commit(TermIndex entry, long term) {}
+
+    private final Timeline timeline;
+
+    /// The disks that each member has had, the present one last.
+    private final Map<String, SequencedSet<Disk>> disks = new HashMap<>();
+
+    private final Map<Long, String> leaders = new HashMap<>();
+    private final Map<Long, LogEntryProto> applied = new HashMap<>();
+    private final Map<Disk, RaftStorageMetadata> votes = new HashMap<>();
+    private @Nullable RaftGroupId cluster;
+    private @Nullable Commit lastCommit;
+
+    public RaftInvariants(Timeline timeline) {
+        this.timeline = timeline;
+    }
+
+    public void starts(RaftServer.Division server, Disk disk) {
+        disks.computeIfAbsent(server.getId().toString(), _ -> new LinkedHashSet<>()).add(disk);
+    }
+
+    public void appended(RaftServer.Division server) {
+        if (server.getInfo().isAlive() && !ConfigurationHooks.actsOnNewest(server)) {
+            timeline.fail(
+                    server.getId()
+                            + " acts on "
+                            + Configurations.describe(server.getRaftConf())
+                            + ", but its log has a newer one");
+        }
+    }
+
+    public void stands(RaftServer.Division server) {
+        RaftConfiguration members = server.getRaftConf();
+        if (members.getPeer(server.getId()) == null) {
+            timeline.fail(
+                    server.getId()
+                            + " stands for election without a vote, in "
+                            + Configurations.describe(members));
+        }
+        if (Configurations.isJoint(members)) {
+            timeline.reach(RareState.ELECTION_IN_JOINT_CONFIGURATION);
+        }
+    }
+
+    public void leads(RaftServer.Division server) {
+        String id = server.getId().toString();
+        long term = server.getInfo().getCurrentTerm();
+        timeline.note(
+                "leads in term "
+                        + term
+                        + ", with "
+                        + Configurations.describe(server.getRaftConf()));
+        RaftGroupId own = server.getMemberId().getGroupId();
+        if (cluster != null && !cluster.equals(own)) {
+            timeline.fail(id + " leads a second cluster");
+        }
+        cluster = own;
+        if (leaders.putIfAbsent(term, id) instanceof String first) {
+            timeline.fail("term " + term + " has two leaders, " + first + " and " + id);
+        }
+        Commit last = lastCommit;
+        if (last != null
+                && last.term < term
+                && server.getRaftLog().getSnapshotIndex() < last.entry.getIndex()
+                && !server.getRaftLog().contains(last.entry)) {
+            timeline.fail(id + " leads without the committed entry " + last.entry);
+        }
+        if (Configurations.isJoint(server.getRaftConf())) {
+            timeline.reach(RareState.LEADER_IN_JOINT_CONFIGURATION);
+        }
+    }
+
+    /// The voters change only when the configuration before is committed (Raft paper, §6).
+    public void proposes(RaftServer.Division leader, RaftConfiguration next) {
+        RaftConfiguration before = leader.getRaftConf();
+        if (Configurations.isJoint(before) != Configurations.isJoint(next)
+                && (lastCommit == null
+                        || lastCommit.entry.getIndex() < before.getLogEntryIndex())) {
+            timeline.fail(
+                    leader.getId()
+                            + " goes on from "
+                            + Configurations.describe(before)
+                            + ", which is not committed");
+        }
+    }
+
+    /// A leader commits an entry of its own term. The disks themselves are searched for its bytes.
+    public void commits(LogEntryProto entry, RaftConfiguration members) {
+        if (lastCommit != null && entry.getIndex() <= lastCommit.entry.getIndex()) {
+            return;
+        }
+        lastCommit = new Commit(TermIndex.valueOf(entry), entry.getTerm());
+        byte[] bytes = entry.toByteArray();
+        if (!Configurations.hasMajority(
+                members,
+                id ->
+                        disks.getOrDefault(id, new LinkedHashSet<>()).stream()
+                                .anyMatch(it -> it.hasSynced(bytes)))) {
+            timeline.fail(
+                    "entry "
+                            + lastCommit.entry
+                            + " is committed, but not synced on a majority of "
+                            + Configurations.describe(members));
+        }
+    }
+
+    public void applies(LogEntryProto entry) {
+        LogEntryProto first = applied.putIfAbsent(entry.getIndex(), entry);
+        if (first == null) {
+            Scheduler.get().trace(Arrays.hashCode(entry.toByteArray()));
+        } else if (!first.equals(entry)) {
+            timeline.fail(
+                    "members apply different entries, "
+                            + TermIndex.valueOf(first)
+                            + " and "
+                            + TermIndex.valueOf(entry));
+        }
+    }
+
+    /// A vote is never taken back, even after a power loss.
+    public void stored(Disk disk, RaftStorageMetadata next) {
+        RaftStorageMetadata vote = votes.get(disk);
+        if (vote != null && next.getTerm() <= vote.getTerm() && !next.equals(vote)) {
+            timeline.fail("a member goes back from " + vote + " to " + next);
+        }
+        if (next.getVotedFor() != null && !next.getVotedFor().toString().isEmpty()) {
+            votes.put(disk, next);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package concord.simulation.check;
+
+import concord.simulation.Outcome;
+import concord.simulation.RareState;
+import concord.simulation.kernel.Scheduler;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// What has happened in one simulation, for a person to read, and its verdict.
+public final class Timeline {
+
+    private final List<String> lines = new ArrayList<>();
+    private final Set<RareState> reached = EnumSet.noneOf(RareState.class);
+    private final Set<String> unchecked = new TreeSet<>();
+    private String failure = "";
+
+    /// Adds a line, with the time and the caller's machine.
+    public void note(String text) {
+        Scheduler scheduler = Scheduler.get();
+        long millis = scheduler.now() / 1_000_000;
+        lines.add(
+                String.format(
+                        Locale.ROOT,
+                        "%3d.%03d %-4s%s",
+                        millis / 1000,
+                        millis % 1000,
+                        scheduler.process().host(),
+                        text));
+    }
+
+    public void reach(RareState state) {
+        reached.add(state);
+    }
+
+    /// Records that a check cannot be made in this simulation.
+    public void skip(String what) {
+        if (unchecked.add(what)) {
+            note("not checked: " + what);
+        }
+    }
+
+    /// Ends the simulation with a broken invariant. Only the first one counts.
+    public void fail(String invariant) {
+        if (failure.isEmpty()) {
+            failure = invariant;
+            note("FAILED: " + invariant);
+            Scheduler.get().stop();
+        }
+    }
+
+    public void fail(String what, Throwable cause) {
+        StringWriter stack = new StringWriter();
+        cause.printStackTrace(new PrintWriter(stack));
+        fail(what + ": " + stack);
+    }
+
+    public Outcome outcome(long seed, Scheduler ended) {
+        return new Outcome(
+                seed, ended.trace(), ended.now() / 1_000_000, failure, reached, unchecked, lines);
+    }
+}

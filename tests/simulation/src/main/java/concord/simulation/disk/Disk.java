@@ -1,0 +1,198 @@
+package concord.simulation.disk;
+
+import concord.simulation.kernel.JdkHooks;
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.kernel.SimulatedProcess;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/// A machine's disk, in memory, with a journal like that of ext4.
+///
+/// A file's content is durable once that file is synced. Creations, renames, deletions and
+/// truncations become durable in their order, at the latest with the next sync of any file.
+public final class Disk {
+
+    /// The directory at which each process finds its own disk.
+    public static final Path MOUNT = Path.of("/simulated");
+
+    private final Inode root = new Inode(true);
+    private final long syncNanos;
+
+    /// How to undo each change that is not yet in the journal, oldest first.
+    private final List<Runnable> uncommitted = new ArrayList<>();
+
+    private long hangsUntil;
+    private long fullUntil;
+    private int refusedWrites;
+
+    /// @param syncNanos the usual duration of a sync
+    public Disk(long syncNanos) {
+        this.syncNanos = syncNanos;
+    }
+
+    /// Makes this the disk of a process.
+    public void attach(SimulatedProcess process) {
+        JdkHooks.mount(DiskProvider.INSTANCE);
+        process.own("disk", () -> this);
+    }
+
+    static Disk current() {
+        return Scheduler.get()
+                .process()
+                .own(
+                        "disk",
+                        () -> {
+                            throw new IllegalStateException("this process has no disk");
+                        });
+    }
+
+    /// No sync returns before this time.
+    public void hangUntil(long nanos) {
+        hangsUntil = Math.max(hangsUntil, nanos);
+    }
+
+    /// No file can grow before this time.
+    public void fillUntil(long nanos) {
+        fullUntil = Math.max(fullUntil, nanos);
+    }
+
+    /// How many writes have failed for lack of space.
+    public int refusedWrites() {
+        return refusedWrites;
+    }
+
+    /// Loses a random part of all that is not durable.
+    public void losePower(SplittableRandom random) {
+        for (int lost = random.nextInt(uncommitted.size() + 1); lost > 0; lost--) {
+            uncommitted.removeLast().run();
+        }
+        uncommitted.clear();
+        root.losePower(random);
+    }
+
+    /// Whether some file would have these bytes after any power loss.
+    public boolean hasSynced(byte[] bytes) {
+        return root.hasSynced(bytes);
+    }
+
+    public boolean has(Path path) {
+        return find(path) != null;
+    }
+
+    long usableBytes() {
+        return Scheduler.get().now() < fullUntil ? 0 : 1L << 36;
+    }
+
+    @Nullable Inode find(Path path) {
+        Inode node = root;
+        String[] names = path.normalize().toString().split("/", -1);
+        for (int i = 2; i < names.length && node != null; i++) {
+            node = node.children.get(names[i]);
+        }
+        return node;
+    }
+
+    Inode require(Path path) throws NoSuchFileException {
+        Inode node = find(path);
+        if (node == null) {
+            throw new NoSuchFileException(path.toString());
+        }
+        return node;
+    }
+
+    Inode create(Path path, boolean isDirectory) throws IOException {
+        if (has(path)) {
+            throw new FileAlreadyExistsException(path.toString());
+        }
+        Inode node = new Inode(isDirectory);
+        uncommitted.add(link(path, node));
+        return node;
+    }
+
+    void delete(Path path) throws IOException {
+        requireEmpty(path);
+        uncommitted.add(link(path, null));
+    }
+
+    void rename(Path from, Path to) throws IOException {
+        if (has(to)) {
+            requireEmpty(to);
+        }
+        Runnable unlink = link(to, require(from));
+        Runnable relink = link(from, null);
+        uncommitted.add(() -> {
+            relink.run();
+            unlink.run();
+        });
+    }
+
+    private void requireEmpty(Path path) throws IOException {
+        if (!require(path).children.isEmpty()) {
+            throw new DirectoryNotEmptyException(path.toString());
+        }
+    }
+
+    /// Returns how to undo it.
+    private Runnable link(Path path, @Nullable Inode node) throws IOException {
+        Map<String, Inode> siblings = require(path.resolve("..")).children;
+        String name = String.valueOf(path.normalize().getFileName());
+        Inode before = siblings.get(name);
+        set(siblings, name, node);
+        return () -> set(siblings, name, before);
+    }
+
+    private static void set(Map<String, Inode> directory, String name, @Nullable Inode node) {
+        if (node == null) {
+            directory.remove(name);
+        } else {
+            directory.put(name, node);
+        }
+    }
+
+    int write(Inode file, int at, ByteBuffer bytes) throws IOException {
+        int count = bytes.remaining();
+        if (at + count > file.content.length) {
+            if (usableBytes() == 0) {
+                refusedWrites++;
+                throw new IOException("No space left on device");
+            }
+            file.content = Arrays.copyOf(file.content, at + count);
+        }
+        bytes.get(file.content, at, count);
+        return count;
+    }
+
+    void truncate(Inode file, int size) {
+        if (size < file.content.length) {
+            byte[] content = file.content;
+            byte[] synced = file.synced;
+            file.content = Arrays.copyOf(content, size);
+            file.synced = Arrays.copyOf(synced, Math.min(size, synced.length));
+            uncommitted.add(() -> {
+                file.content = content;
+                file.synced = synced;
+            });
+        }
+    }
+
+    void sync(Inode file) {
+        Scheduler scheduler = Scheduler.get();
+        scheduler.stall(
+                syncNanos + scheduler.draw(scheduler.draw(100) == 0 ? 20 * syncNanos : syncNanos));
+        while (scheduler.now() < hangsUntil) {
+            scheduler.stall(hangsUntil - scheduler.now());
+        }
+        file.synced = file.content.clone();
+        uncommitted.clear();
+    }
+}

@@ -1,0 +1,104 @@
+package concord.simulation.disk;
+
+import concord.simulation.kernel.JdkHooks;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/// A file or a directory.
+final class Inode implements BasicFileAttributes {
+
+    private static final int SECTOR_BYTES = 512;
+
+    final SortedMap<String, Inode> children = new TreeMap<>();
+    private final boolean isDirectory;
+    private final FileTime created = FileTime.fromMillis(JdkHooks.currentTimeMillis());
+
+    /// What a read returns, and what a power loss is sure to leave.
+    byte[] content = new byte[0];
+
+    byte[] synced = content;
+
+    Inode(boolean isDirectory) {
+        this.isDirectory = isDirectory;
+    }
+
+    /// The file has its old or its new length, and each sector its old or its new content.
+    void losePower(SplittableRandom random) {
+        children.values().forEach(it -> it.losePower(random));
+        if (!Arrays.equals(content, synced)) {
+            byte[] left =
+                    Arrays.copyOf(
+                            synced,
+                            random.nextBoolean()
+                                    ? synced.length
+                                    : Math.max(synced.length, content.length));
+            int end = Math.min(left.length, content.length);
+            for (int at = 0; at < end; at += SECTOR_BYTES) {
+                if (random.nextBoolean()) {
+                    System.arraycopy(content, at, left, at, Math.min(SECTOR_BYTES, end - at));
+                }
+            }
+            synced = left;
+            content = left.clone();
+        }
+    }
+
+    boolean hasSynced(byte[] bytes) {
+        for (int at = synced.length - bytes.length; at >= 0; at--) {
+            if (synced[at] == bytes[0]
+                    && Arrays.equals(synced, at, at + bytes.length, bytes, 0, bytes.length)) {
+                return true;
+            }
+        }
+        return children.reversed().values().stream().anyMatch(it -> it.hasSynced(bytes));
+    }
+
+    @Override
+    public long size() {
+        return content.length;
+    }
+
+    @Override
+    public boolean isDirectory() {
+        return isDirectory;
+    }
+
+    @Override
+    public boolean isRegularFile() {
+        return !isDirectory;
+    }
+
+    @Override
+    public boolean isSymbolicLink() {
+        return false;
+    }
+
+    @Override
+    public boolean isOther() {
+        return false;
+    }
+
+    @Override
+    public FileTime creationTime() {
+        return created;
+    }
+
+    @Override
+    public FileTime lastModifiedTime() {
+        return created;
+    }
+
+    @Override
+    public FileTime lastAccessTime() {
+        return created;
+    }
+
+    @Override
+    public Object fileKey() {
+        return this;
+    }
+}

@@ -1,0 +1,124 @@
+package concord.simulation.net;
+
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.kernel.SimulatedProcess;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+
+/// TCP in memory, below the real HTTP/2 and gRPC. A port stands for an address.
+public final class Network {
+
+    /// One direction between two machines.
+    static final class Link {
+        long cutUntil;
+        long slowUntil;
+        long delayNanos;
+    }
+
+    private final long latencyNanos;
+    private final Map<String, Link> links = new HashMap<>();
+    private final Map<Integer, String> hosts = new HashMap<>();
+    final Map<Integer, TcpListener> listeners = new HashMap<>();
+    final List<TcpSocket> sockets = new ArrayList<>();
+
+    /// @param latencyNanos the shortest time that a packet takes
+    public Network(long latencyNanos) {
+        this.latencyNanos = latencyNanos;
+    }
+
+    /// Makes this the network of a process, whose machine has a port.
+    public void attach(SimulatedProcess process, int port) {
+        process.own("network", () -> this);
+        hosts.put(port, process.host());
+    }
+
+    static Network of(SimulatedProcess process) {
+        return process.own(
+                "network",
+                () -> {
+                    throw new IllegalStateException("this process has no network");
+                });
+    }
+
+    String host(int port) {
+        return hosts.getOrDefault(port, "");
+    }
+
+    Link link(String from, String to) {
+        return links.computeIfAbsent(from + ">" + to, _ -> new Link());
+    }
+
+    long latency(Link link) {
+        Scheduler scheduler = Scheduler.get();
+        long least = scheduler.now() < link.slowUntil ? link.delayNanos : latencyNanos;
+        return least + scheduler.draw(least);
+    }
+
+    /// Drops all packets in one direction. TCP sends them again, at growing intervals.
+    public void cut(String from, String to, long until) {
+        Link link = link(from, to);
+        link.cutUntil = Math.max(link.cutUntil, until);
+    }
+
+    public void delay(String from, String to, long nanos, long until) {
+        Link link = link(from, to);
+        link.delayNanos = nanos;
+        link.slowUntil = until;
+    }
+
+    /// Resets about half of a machine's connections, at both ends.
+    public void reset(String host) {
+        for (TcpSocket socket : List.copyOf(sockets)) {
+            if (socket.process.host().equals(host) && Scheduler.get().draw(2) == 0) {
+                socket.ended();
+            }
+        }
+    }
+
+    /// Closes the sockets of a process that has ended.
+    ///
+    /// @param isSilent whether the other ends find out only when they send
+    public void detach(SimulatedProcess process, boolean isSilent) {
+        listeners.values().removeIf(it -> it.process.equals(process));
+        sockets.stream()
+                .filter(it -> it.process.equals(process))
+                .toList()
+                .forEach(it -> it.shut(isSilent));
+    }
+
+    /// Hands a task to the thread of a channel, unless that has ended.
+    static void post(Channel channel, SimulatedProcess owner, Runnable task) {
+        if (owner.isAlive() && !channel.eventLoop().isShutdown()) {
+            channel.eventLoop().execute(task);
+        }
+    }
+
+    // The hooks.
+
+    public static Class<?> getServerChannelClass(EventLoopGroup group) {
+        return TcpListener.class;
+    }
+
+    public static Class<?> getSocketChannelClass(EventLoopGroup group) {
+        return TcpSocket.class;
+    }
+
+    /// The program opens a plain socket only to see whether a port is in use.
+    public static void connect(Socket socket, SocketAddress to, int timeoutMillis)
+            throws IOException {
+        if (!of(Scheduler.get().process())
+                .listeners
+                .containsKey(((InetSocketAddress) to).getPort())) {
+            throw new ConnectException("Connection refused");
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package concord.simulation.weave;
+
+import static concord.simulation.weave.ProgramRules.RAFT;
+import static concord.simulation.weave.ProgramRules.RATIS;
+import static concord.simulation.weave.ProgramRules.SERVER;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// A bug to plant while the program is loaded, to show that the simulator finds it. Most take one
+/// safeguard out. `docs/reliability.md` describes each.
+public enum Bug {
+    NONE,
+    RESENT_LOG,
+    REPLACED_ENTRIES,
+    SNAPSHOT_IN_LOG,
+    VOTE_WHILE_OPENING,
+    EARLY_VOTE,
+    STARTS_AS_FOLLOWER,
+    STANDS_FOR_ELECTION,
+    IS_VOTER,
+    MAY_BE_CANDIDATE,
+    CANDIDATE,
+    REMEMBER,
+    FIRST_ENTRY,
+    ONLY_LEARNERS,
+    START_APPENDERS,
+    STEP_DOWN,
+    UNLOCKED_ELECTION,
+    UNSTORED_VOTE,
+    NO_BARRIER,
+    NO_FSYNC,
+    WALL_CLOCK_EXPIRY;
+
+    void plant(Weaver weaver) {
+        switch (this) {
+            case NONE -> {}
+            case RESENT_LOG ->
+                    unhook(weaver, "ConfigurationHooks.append", "updateConfiguration", 0);
+            case REPLACED_ENTRIES -> unhook(weaver, "ConfigurationHooks.keep", "ifPresent", 0);
+            case SNAPSHOT_IN_LOG ->
+                    unhook(weaver, "ConfigurationHooks.install", "installSnapshot", 1);
+            case VOTE_WHILE_OPENING ->
+                    weaver.returns(RAFT + "health/Fitness.canServe", CodeBuilder::iconst_1);
+            case EARLY_VOTE -> weaver.skip(RAFT + "disk/PartialLog.discard");
+            case STARTS_AS_FOLLOWER ->
+                    unhook(weaver, "MemberHooks.startsAsFollower", "containsInBothConfs", 0);
+            case STANDS_FOR_ELECTION ->
+                    unhook(weaver, "MemberHooks.standsForElection", "isRunning", 0);
+            case IS_VOTER -> unhook(weaver, "MemberHooks.isVoter", "containsInConf", 0);
+            case MAY_BE_CANDIDATE ->
+                    unhook(weaver, "MemberHooks.mayBeCandidate", "containsInConf", 0);
+            case CANDIDATE -> unhook(weaver, "MemberHooks.candidate", "getPeer", 0);
+            case REMEMBER -> unhook(weaver, "MemberHooks.remember", "put", 0);
+            case FIRST_ENTRY -> unhook(weaver, "MemberHooks.firstEntry", "build", 1);
+            case ONLY_LEARNERS -> unhook(weaver, "MemberHooks.onlyLearners", "getAllPeers", 0);
+            case START_APPENDERS -> unhook(weaver, "MemberHooks.startAppenders", "forEach", 1);
+            case STEP_DOWN -> unhook(weaver, "MemberHooks.stepDown", "close", 0);
+            case UNLOCKED_ELECTION -> unhook(weaver, "VoteHooks.begin", "initElection", 2);
+            case UNSTORED_VOTE -> unhook(weaver, "VoteHooks.store", "persistMetadata", 1);
+            case NO_BARRIER ->
+                    weaver.returns(RAFT + "RaftEngine.awaitedBarrier", Bug::completedFuture);
+            case NO_FSYNC ->
+                    weaver.in(
+                            RATIS + "server/raftlog/segmented/BufferedWriteChannel",
+                            (_, it) ->
+                                    it instanceof InvokeInstruction call
+                                                    && call.name().equalsString("force")
+                                            ? CodeBuilder::pop2
+                                            : null);
+            case WALL_CLOCK_EXPIRY ->
+                    weaver.returns(
+                            RAFT + "apply/LogClock.now",
+                            Hook.of("kernel/JdkHooks.currentTimeMillis")::call);
+        }
+    }
+
+    private static void completedFuture(CodeBuilder code) {
+        ClassDesc future = ClassDesc.of("java.util.concurrent.CompletableFuture");
+        code.aconst_null()
+                .invokestatic(
+                        future,
+                        "completedFuture",
+                        MethodTypeDesc.of(future, ConstantDescs.CD_Object));
+    }
+
+    /// Undoes an edit of `Mend.java`, so that Ratis makes its own call again.
+    ///
+    /// @param fields the number of arguments that the edit has added
+    private static void unhook(Weaver weaver, String hook, String original, int fields) {
+        weaver.in(
+                SERVER + "(?!.*Hooks).*",
+                (_, it) -> {
+                    if (!(it instanceof InvokeInstruction call
+                            && Weaver.target(call).equals(SERVER + hook))) {
+                        return null;
+                    }
+                    MethodTypeDesc type = call.typeSymbol();
+                    ClassDesc receiver = type.parameterType(0);
+                    boolean isInterface =
+                            Set.of(
+                                            "Collection",
+                                            "NavigableMap",
+                                            "LeaderElection$ServerInterface",
+                                            "RaftLog")
+                                    .contains(receiver.displayName());
+                    MethodTypeDesc own =
+                            MethodTypeDesc.of(
+                                    type.returnType(),
+                                    type.parameterList()
+                                            .subList(1, type.parameterCount() - fields));
+                    return code -> {
+                        IntStream.range(0, fields).forEach(_ -> code.pop());
+                        code.invoke(
+                                isInterface ? Opcode.INVOKEINTERFACE : Opcode.INVOKEVIRTUAL,
+                                receiver,
+                                original,
+                                own,
+                                isInterface);
+                    };
+                });
+    }
+
+    /// The name on the command line.
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,38 @@
+package concord.simulation.weave;
+
+/// Loads Concord, Ratis and gRPC from their jars, and rewrites them by [ProgramRules] on the way.
+/// It also loads the parts of the simulator that use them.
+public final class ProgramLoader extends ClassLoader {
+
+    private final Weaver weaver = new Weaver(true);
+
+    public ProgramLoader(Bug bug) {
+        super(getSystemClassLoader());
+        bug.plant(weaver);
+        ProgramRules.addTo(weaver);
+        setPackageAssertionStatus("concord", true);
+        setPackageAssertionStatus("org.apache.ratis.server", true);
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        boolean isSimulator = name.startsWith("concord.simulation.");
+        boolean isOwn =
+                isSimulator
+                        ? name.matches("concord\\.simulation\\.(check|disk|net|world)\\..*")
+                        : name.startsWith("concord.") || name.startsWith("org.apache.ratis.");
+        if (!isOwn) {
+            return super.loadClass(name, resolve);
+        }
+        Class<?> loaded = findLoadedClass(name);
+        if (loaded != null) {
+            return loaded;
+        }
+        byte[] original =
+                Weaver.classFile(name.replace('.', '/'))
+                        .orElseThrow(() -> new ClassNotFoundException(name));
+        boolean isPure = isSimulator || name.contains(".proto.") || name.contains(".protobuf.");
+        byte[] bytes = isPure ? original : weaver.weave(original).orElse(original);
+        return defineClass(name, bytes, 0, bytes.length);
+    }
+}

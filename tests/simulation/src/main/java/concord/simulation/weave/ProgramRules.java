@@ -1,0 +1,239 @@
+package concord.simulation.weave;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.util.Set;
+
+/// Everything in which the simulated program differs from the real one.
+final class ProgramRules {
+
+    static final String RATIS = "org/apache/ratis/";
+    static final String SERVER = RATIS + "server/impl/";
+    static final String RAFT = "concord/raft/";
+    private static final String GRPC = RATIS + "thirdparty/io/grpc/";
+    private static final String NETTY = RATIS + "thirdparty/io/netty/";
+
+    private final Weaver weaver;
+
+    private ProgramRules(Weaver weaver) {
+        this.weaver = weaver;
+    }
+
+    static void addTo(Weaver weaver) {
+        ProgramRules rules = new ProgramRules(weaver);
+        rules.timeAndThreads();
+        rules.processes();
+        rules.disk();
+        rules.network();
+        rules.sizes();
+        rules.probes();
+        rules.preemption();
+    }
+
+    private void timeAndThreads() {
+        weaver.redirect("java/lang/System", "kernel/JdkHooks", "nanoTime", "currentTimeMillis");
+        weaver.redirect("java/lang/Thread", "kernel/JdkHooks", "currentThread");
+        weaver.redirect(
+                "java/util/concurrent/CompletableFuture", "kernel/JdkHooks", "delayedExecutor");
+        // Calls from all processes are compared on one clock.
+        replaceCall("concord/testkit/History", "nanoTime", "kernel/JdkHooks.trueNanos");
+    }
+
+    private void processes() {
+        String hooks = "world/ProcessHooks";
+        weaver.redirect(
+                "java/lang/management/ManagementFactory", hooks, "getGarbageCollectorMXBeans");
+        weaver.redirect("java/lang/Runtime", hooks, "freeMemory", "addShutdownHook");
+        weaver.redirectTo(RATIS + "util/TimeoutExecutor.getInstance", hooks + ".timeouts");
+        weaver.returns(RATIS + "util/JmxRegister.tryRegister", CodeBuilder::aconst_null);
+        weaver.skip(RATIS + "util/JvmPauseMonitor.start");
+        weaver.skip("concord/core/spi/ProcessLock.claim");
+        replaceCall("concord/core/spi/ProcessLock", "getProperties", hooks + ".properties");
+        Hook own = Hook.of(hooks + ".own");
+        Set<String> statics =
+                Set.of(
+                        GRPC + "internal/SharedResourceHolder.holder",
+                        GRPC + "InternalChannelz.INSTANCE",
+                        GRPC + "internal/ManagedChannelOrphanWrapper.refs",
+                        NETTY + "util/concurrent/GlobalEventExecutor.INSTANCE",
+                        RATIS + "rpc/CallId.CALL_ID_COUNTER",
+                        RATIS + "util/BatchLogger.LOG_CACHE",
+                        RATIS + "server/metrics/RaftServerMetricsImpl.METRICS",
+                        "concord/core/recipe/Background.WORKERS",
+                        "concord/core/recipe/Background.TIMER",
+                        "concord/core/recipe/KeyWatch.WATCHES");
+        weaver.in(
+                ".*",
+                (_, it) ->
+                        it instanceof FieldInstruction field
+                                        && field.opcode() == Opcode.GETSTATIC
+                                        && statics.contains(name(field))
+                                ? code -> {
+                                    own.call(code.with(field).ldc(name(field)));
+                                    code.checkcast(field.typeSymbol());
+                                }
+                                : null);
+    }
+
+    private static String name(FieldInstruction field) {
+        return field.owner().asInternalName() + "." + field.name();
+    }
+
+    private void disk() {
+        String hooks = "disk/FileHooks";
+        weaver.redirect(
+                "java/io/File",
+                hooks,
+                "exists",
+                "isDirectory",
+                "length",
+                "listFiles",
+                "lastModified",
+                "deleteOnExit",
+                "getUsableSpace",
+                "getCanonicalPath");
+        weaver.redirectTo("java/io/File.getFreeSpace", hooks + ".getUsableSpace");
+        weaver.redirect("java/nio/channels/FileChannel", hooks, "open");
+        weaver.redirect("java/nio/file/Files", hooks, "getOwner", "getFileStore");
+        weaver.redirect("java/nio/file/FileStore", hooks, "supportsFileAttributeView");
+        weaver.redirectTo("java/nio/file/FileStore.getUsableSpace", hooks + ".usableSpaceOf");
+        weaver.redirectTo("java/nio/channels/AsynchronousFileChannel.open", hooks + ".openForSync");
+        weaver.redirect("java/io/RandomAccessFile", hooks, "getChannel", "getFD");
+        weaver.redirect("java/io/FileDescriptor", hooks, "sync");
+        substitute("java/io/RandomAccessFile", "concord/simulation/disk/DiskFile");
+    }
+
+    private void network() {
+        String hooks = "net/Network";
+        weaver.redirect(
+                RATIS + "util/NettyUtils", hooks, "getServerChannelClass", "getSocketChannelClass");
+        weaver.redirect("java/net/Socket", hooks, "connect");
+        weaver.skip(RAFT + "config/NetworkSettings.requireFreePort");
+        substitute(
+                NETTY + "channel/nio/NioEventLoopGroup", NETTY + "channel/DefaultEventLoopGroup");
+    }
+
+    /// A few entries fill a segment, an append or a chunk, and call for a snapshot.
+    private void sizes() {
+        String hooks = "world/Sizes.";
+        replaceConstant(RAFT + "config/RaftSettings", 1L << 20, CodeBuilder::lconst_1);
+        replaceConstant(RAFT + "net/Excerpt", 1024L, Hook.of(hooks + "entriesInAppend")::call);
+        replaceConstant(RAFT + "disk/SegmentWriter", 1L << 20, CodeBuilder::lconst_1);
+        replaceConstant(
+                RATIS + "server/raftlog/segmented/WorkerHooks",
+                1 << 20,
+                code -> code.loadConstant(8 << 10));
+        String keys = RATIS + "server/RaftServerConfigKeys$Log";
+        weaver.returns(keys + ".preallocatedSize", Hook.of(hooks + "preallocated")::call);
+        weaver.returns(keys + ".segmentSizeMax", Hook.of(hooks + "segment")::call);
+        weaver.returns(keys + "$Appender.snapshotChunkSizeMax", Hook.of(hooks + "chunk")::call);
+    }
+
+    private void probes() {
+        String hooks = "world/Probes.";
+        weaver.before(SERVER + "RaftServerImpl.start", hooks + "starts");
+        weaver.before(SERVER + "RaftServerImpl.changeToCandidate", hooks + "stands");
+        weaver.before(SERVER + "RoleInfo.updateLeaderState", hooks + "leads");
+        weaver.before(SERVER + "RaftServerImpl.applyLogToStateMachine", hooks + "applies");
+        weaver.before(SERVER + "ServerState.updateCommitIndex", hooks + "commits");
+        weaver.before(
+                SERVER + "ConfigurationManager.addRaftConfigurationImpl", hooks + "configures");
+        weaver.before(SERVER + "ServerState.reloadStateMachine", hooks + "installsSnapshot");
+        weaver.before(
+                RATIS + "server/raftlog/segmented/SegmentedRaftLog.truncateImpl",
+                hooks + "truncates");
+        weaver.after(
+                RATIS + "server/storage/RaftStorageMetadataFileImpl.persist", hooks + "storedVote");
+        weaver.before(RAFT + "apply/LogClock.lead", hooks + "setsLogTime");
+        weaver.after(
+                RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");
+        weaver.before(RAFT + "Opening.end", hooks + "opens");
+        // A member would catch the error.
+        Hook failed = Hook.of(hooks + "assertionFailed");
+        weaver.in(
+                "concord/(core|raft)/.*|" + SERVER + ".*Hooks",
+                (_, it) ->
+                        it instanceof InvokeInstruction call
+                                        && Weaver.target(call)
+                                                .equals("java/lang/AssertionError.<init>")
+                                ? code -> failed.call(code.with(call).dup())
+                                : null);
+    }
+
+    private void preemption() {
+        Hook preempt = Hook.of("world/ProcessHooks.preempt");
+        Set<String> names =
+                Set.of(
+                        "lock",
+                        "readLock",
+                        "writeLock",
+                        "join",
+                        "complete",
+                        "compareAndSet",
+                        "getAndSet",
+                        "execute",
+                        "getRaftConf");
+        weaver.in(
+                RAFT
+                        + ".*|concord/core/(recipe|store|watch)/.*|"
+                        + RATIS
+                        + "server/(impl|leader|raftlog)/.*",
+                (method, it) ->
+                        (it instanceof InvokeInstruction call
+                                                && names.contains(call.name().stringValue()))
+                                        || (it instanceof MonitorInstruction monitor
+                                                && monitor.opcode() == Opcode.MONITORENTER)
+                                ? code -> {
+                                    preempt.call(code.loadConstant(method.hashCode()));
+                                    code.with(it);
+                                }
+                                : null);
+    }
+
+    private void replaceCall(String type, String name, String hook) {
+        Weaver.Code instead = Hook.of(hook)::call;
+        weaver.in(
+                type,
+                (_, it) ->
+                        it instanceof InvokeInstruction call && call.name().equalsString(name)
+                                ? instead
+                                : null);
+    }
+
+    private void replaceConstant(String type, ConstantDesc value, Weaver.Code instead) {
+        weaver.in(
+                type,
+                (_, it) ->
+                        it instanceof ConstantInstruction constant
+                                        && constant.constantValue().equals(value)
+                                ? instead
+                                : null);
+    }
+
+    /// Creates objects of another class, which has the same constructor.
+    private void substitute(String type, String other) {
+        ClassDesc created = ClassDesc.ofInternalName(other);
+        weaver.in(
+                "concord/.*|" + RATIS + "server/.*",
+                (_, it) ->
+                        switch (it) {
+                            case NewObjectInstruction object
+                                    when object.className().name().equalsString(type) ->
+                                    code -> code.new_(created);
+                            case InvokeInstruction call
+                                    when call.owner().name().equalsString(type)
+                                            && call.name().equalsString("<init>") ->
+                                    code ->
+                                            code.invokespecial(
+                                                    created, "<init>", call.typeSymbol());
+                            default -> null;
+                        });
+    }
+}

@@ -1,0 +1,157 @@
+package concord.simulation.world;
+
+import concord.core.Settings;
+import concord.simulation.disk.Disk;
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.kernel.SimulatedProcess;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// A machine: an address, a disk, a wall clock, and at most one [Instance].
+final class Host {
+
+    static final Path DATA = Disk.MOUNT.resolve("data");
+
+    final World world;
+    final String name;
+    int port;
+    Disk disk;
+    long wallOffsetMillis;
+    boolean isFounder;
+    boolean hasMoved;
+
+    /// The `node.id` in its data directory, as far as it is known.
+    String id;
+
+    /// Whether a member has ever opened with this disk.
+    boolean hasOpened;
+
+    /// Whether it has applied an entry. A candidate ignores the vote of an empty log.
+    boolean hasEntries;
+
+    /// Whether it has applied a configuration that names it, and so could announce a new address.
+    boolean knowsItself;
+
+    /// Its supervisor starts no instance before this time.
+    long downUntil;
+
+    @Nullable Instance instance;
+
+    Host(World world, String name) {
+        this.world = world;
+        this.name = name;
+        this.id = name;
+        this.port = world.newPort();
+        this.disk = new Disk(world.syncNanos);
+        this.downUntil = World.now() + world.dice.below(300) * World.MILLI;
+    }
+
+    /// The machine of the calling thread.
+    static Host current() {
+        return Scheduler.get()
+                .process()
+                .own(
+                        "host",
+                        () -> {
+                            throw new IllegalStateException("this thread runs on no machine");
+                        });
+    }
+
+    String address() {
+        return "127.0.0.1:" + port;
+    }
+
+    Optional<Instance> running() {
+        return Optional.ofNullable(instance);
+    }
+
+    boolean hasJoined() {
+        return disk.has(DATA.resolve("cluster"));
+    }
+
+    boolean hasDataOf(String member) {
+        return isFounder
+                ? member.equals(name) || member.startsWith(name + ".")
+                : member.equals(id) && hasJoined();
+    }
+
+    boolean isMember() {
+        return world.era.configurations().members().stream().anyMatch(this::hasDataOf);
+    }
+
+    SimulatedProcess newProcess() {
+        SimulatedProcess process =
+                new SimulatedProcess(name, world.dice.oneOf(0, 0, -1_000, 1_000));
+        process.own("host", () -> this);
+        process.setWallOffset(wallOffsetMillis);
+        disk.attach(process);
+        world.network.attach(process, port);
+        return process;
+    }
+
+    Settings settings() {
+        Map<String, String> own = new TreeMap<>(world.settings);
+        own.putAll(
+                Map.of(
+                        "node.id",
+                        name,
+                        "raft.host",
+                        "127.0.0.1",
+                        "raft.port",
+                        "" + port,
+                        "raft.advertise",
+                        address(),
+                        "data.dir",
+                        DATA.toString()));
+        if (world.kind == World.Kind.BY_HAND
+                || (world.kind == World.Kind.SEATS && (!isFounder || hasMoved))) {
+            own.put(
+                    "cluster.members",
+                    isFounder && !hasJoined() ? world.founders : world.memberList());
+            own.put("cluster.join-only", "" + !isFounder);
+        }
+        return Settings.parse(own);
+    }
+
+    /// Starts an instance if one is due.
+    void supervise() {
+        if (instance == null && World.now() >= downUntil) {
+            instance = new Instance(this);
+            instance.start();
+        }
+    }
+
+    void kill() {
+        running().ifPresent(it -> it.end(false));
+    }
+
+    void losePower() {
+        running().ifPresent(it -> it.end(true));
+        disk.losePower(world.dice.random());
+    }
+
+    void replaceDisk() {
+        kill();
+        world.timeline.note(name + " gets an empty disk");
+        disk = new Disk(world.syncNanos);
+        id = name;
+        isFounder = false;
+        hasOpened = false;
+        hasEntries = false;
+        knowsItself = false;
+    }
+
+    void retire() {
+        kill();
+        world.timeline.note(name + " is retired");
+        world.hosts.remove(this);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,174 @@
+package concord.simulation.world;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.simulation.RareState;
+import concord.simulation.check.Configurations;
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.kernel.SimulatedProcess;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/// One run of an application that embeds a member. It exits when the member stops.
+final class Instance implements Observer {
+
+    final SimulatedProcess process;
+    private final Host host;
+    private final World world;
+    private final int refusedWritesBefore;
+    private final CompletableFuture<Runnable> stop = new CompletableFuture<>();
+    private @Nullable Thread opening;
+    private @Nullable Concord member;
+    RaftServer.@Nullable Division raft;
+
+    Instance(Host host) {
+        this.host = host;
+        this.world = host.world;
+        this.process = host.newProcess();
+        this.refusedWritesBefore = host.disk.refusedWrites();
+    }
+
+    /// The member, from when it is open until it is told to stop.
+    Optional<Concord> member() {
+        return stop.isDone() ? Optional.empty() : Optional.ofNullable(member);
+    }
+
+    boolean leads() {
+        return raft != null && raft.getInfo().isLeader();
+    }
+
+    String describe() {
+        if (raft == null || !raft.getInfo().isAlive()) {
+            return "Raft does not run" + (stop.isDone() ? stacks() : "");
+        }
+        DivisionInfo info = raft.getInfo();
+        RaftLog log = raft.getRaftLog();
+        return "%s %s of %s in term %d, log to %s, synced %d, committed %d, applied %d, %s"
+                .formatted(
+                        info.getLifeCycleState(),
+                        info.getCurrentRole(),
+                        info.getLeaderId(),
+                        info.getCurrentTerm(),
+                        log.getLastEntryTermIndex(),
+                        log.getFlushIndex(),
+                        log.getLastCommittedIndex(),
+                        info.getLastAppliedIndex(),
+                        Configurations.describe(raft.getRaftConf()));
+    }
+
+    private String stacks() {
+        return process.threads().stream()
+                .map(thread ->
+                        Stream.of(thread.getStackTrace())
+                                .filter(it -> it.getModuleName() == null)
+                                .map(it -> it.getFileName() + ":" + it.getLineNumber())
+                                .collect(
+                                        Collectors.joining(
+                                                " < ",
+                                                "\n            thread " + thread.getName() + " at ",
+                                                "")))
+                .collect(Collectors.joining());
+    }
+
+    void start() {
+        spawn(this::run);
+    }
+
+    /// Starts a thread of the application. Only the store's own errors are expected there.
+    void spawn(Runnable work) {
+        Scheduler.get()
+                .spawn(
+                        process,
+                        () -> {
+                            try {
+                                work.run();
+                            } catch (RuntimeException e) {
+                                world.timeline.fail("a call has thrown", e);
+                            }
+                        });
+    }
+
+    private void run() {
+        world.timeline.note("starts");
+        opening = Thread.currentThread();
+        try (Concord opened =
+                world.kind == World.Kind.AUTOPILOT
+                        ? Concord.open(host.settings(), List.of(this), world::discover)
+                        : Concord.open(host.settings(), List.of(this))) {
+            member = opened;
+            Thread.interrupted(); // the stop came too late for the opening
+            world.timeline.note("is open");
+            new Clients(world, this, opened).start();
+            stop.join();
+        } catch (ConcordException e) {
+            if (stop.isDone()) {
+                world.timeline.note("has not opened: " + e.getMessage());
+            } else {
+                failed(String.valueOf(e.getMessage()), e);
+            }
+        }
+        world.timeline.note("exits");
+        end(false);
+        stop.join().run();
+    }
+
+    /// Does what the image does at SIGTERM.
+    ///
+    /// @param then runs after the exit
+    void stop(Runnable then) {
+        if (stop.complete(then) && member == null) {
+            world.timeline.reach(RareState.STOPPED_WHILE_OPENING);
+            if (world.leavesOnStop && opening != null) {
+                opening.interrupt();
+            } else {
+                end(false);
+                then.run();
+            }
+        }
+    }
+
+    void end(boolean isSilent) {
+        process.kill();
+        world.network.detach(process, isSilent);
+        host.instance = null;
+    }
+
+    @Override
+    public void on(Event event) {
+        switch (event) {
+            case Event.Failed failed -> failed(failed.reason(), failed.cause());
+            case Event.Diverged diverged -> world.timeline.fail("the states differ: " + diverged);
+            case Event.TailRepaired _ -> world.timeline.reach(RareState.TORN_TAIL_REPAIRED);
+            default -> {}
+        }
+    }
+
+    /// Only a full disk, its removal, the loss of its disk, or a new address that the leader cannot
+    /// reach may stop a member.
+    private void failed(String reason, Throwable cause) {
+        world.timeline.note("stops: " + reason);
+        host.downUntil = World.now() + 1_000 * World.MILLI;
+        if (host.disk.refusedWrites() > refusedWritesBefore) {
+            world.timeline.reach(RareState.STOPPED_BY_FULL_DISK);
+        } else if (reason.contains("was removed from cluster")) {
+            stop.complete(() -> {
+                if (!host.isMember() && world.canSpare(host)) {
+                    host.replaceDisk();
+                }
+            });
+        } else if (!(reason.contains("data directory is empty") && !host.isFounder)
+                && !(reason.contains("cannot reach that address") && host.hasMoved)) {
+            world.timeline.fail(host + " has stopped: " + reason, cause);
+        }
+        stop.complete(() -> {});
+    }
+}

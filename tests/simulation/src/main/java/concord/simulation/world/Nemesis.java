@@ -1,0 +1,194 @@
+package concord.simulation.world;
+
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.kernel.SimulatedProcess;
+import java.util.List;
+
+/// Injects the faults of a seed, at random times and at delicate moments. Each ends by itself.
+final class Nemesis {
+
+    private enum Fault {
+        KILL,
+        POWER_LOSS,
+        BLACKOUT,
+        LOST_DISK,
+        PAUSE,
+        ISOLATION,
+        PARTITION,
+        ONE_WAY_CUT,
+        DELAY,
+        RESET,
+        HANGING_DISK,
+        FULL_DISK,
+        CLOCK_JUMP
+    }
+
+    /// The moments at which a fault may be aimed at a member.
+    enum Moment {
+        CONFIGURATION,
+        OLD_CONFIGURATION,
+        VOTE,
+        LEADERSHIP,
+        SNAPSHOT,
+        TRUNCATION
+    }
+
+    private final World world;
+    private final Dice dice;
+    private final SimulatedProcess process = Scheduler.get().process();
+    private final List<Fault> faults;
+    private final List<Moment> moments;
+    private final int gapMillis;
+    private final int aimsOneIn;
+    private final long preemptionSalt;
+    private final int longestStallMillis;
+    private boolean hasSkewedClocks;
+    private boolean isSuspended;
+
+    Nemesis(World world, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+        this.faults = dice.mix(List.of(Fault.values()));
+        this.moments = dice.mix(List.of(Moment.values()));
+        this.gapMillis = dice.oneOf(1_500, 4_000, 10_000);
+        this.aimsOneIn = dice.oneOf(3, 8, 30);
+        this.preemptionSalt = dice.random().nextLong();
+        this.longestStallMillis = dice.oneOf(1, 50, 1_500);
+    }
+
+    void run() {
+        World.sleep(dice.oneOf(0, 3_000, 3_000));
+        for (World.sleep(dice.below(gapMillis));
+                World.now() < World.FAULTS_END;
+                World.sleep(dice.below(gapMillis))) {
+            inject(victim());
+        }
+    }
+
+    /// The leader half of the time.
+    Host victim() {
+        return dice.anyOf(
+                        world.hosts.stream()
+                                .filter(it -> it.running().filter(Instance::leads).isPresent()))
+                .filter(_ -> dice.oneIn(2))
+                .orElseGet(() -> dice.oneOf(world.hosts));
+    }
+
+    boolean hasSkewedClocks() {
+        return hasSkewedClocks;
+    }
+
+    void reached(Moment moment, Host host) {
+        if (World.now() < World.FAULTS_END
+                && moments.contains(moment)
+                && (world.hasFormed() || dice.oneIn(4))
+                && dice.oneIn(aimsOneIn)) {
+            Scheduler.get()
+                    .spawn(
+                            process,
+                            () -> {
+                                Scheduler.get()
+                                        .stall(
+                                                dice.random()
+                                                        .nextLong(
+                                                                dice.oneOf(1, 4, 20)
+                                                                        * world.syncNanos));
+                                inject(
+                                        dice.oneIn(3) || !world.hosts.contains(host)
+                                                ? victim()
+                                                : host);
+                            });
+        }
+    }
+
+    /// A seed uses a sixteenth of the program's preemption points. Most stalls there are short.
+    void mayPreempt(int site) {
+        if (((preemptionSalt ^ site) * 0x9E3779B97F4A7C15L) >>> 60 == 0
+                && World.now() < World.FAULTS_END
+                && dice.oneIn(4)) {
+            Scheduler.get()
+                    .stall(dice.oneIn(100) ? dice.below(longestStallMillis) * World.MILLI : 0);
+        }
+    }
+
+    /// Begins no fault during some work.
+    void suspend(Runnable work) {
+        isSuspended = true;
+        work.run();
+        isSuspended = false;
+    }
+
+    private void inject(Host host) {
+        if (isSuspended) {
+            return;
+        }
+        Fault fault = dice.oneOf(faults);
+        Host other = dice.oneOf(world.hosts);
+        long millis =
+                dice.below(dice.oneOf(300, 2_000, 5_000, 9_000))
+                        + (fault == Fault.HANGING_DISK ? 3_000L : 0);
+        long until =
+                Math.min(
+                        World.now() + millis * World.MILLI, World.FAULTS_END + 1_000 * World.MILLI);
+        world.timeline.note(
+                "%s at %s for %d ms".formatted(fault, host, (until - World.now()) / World.MILLI));
+        switch (fault) {
+            case KILL -> down(host, until).kill();
+            case POWER_LOSS -> down(host, until).losePower();
+            case BLACKOUT ->
+                    world.hosts.forEach(it -> down(it, dice.oneIn(3) ? until : 0).losePower());
+            case LOST_DISK -> {
+                if (world.canSpare(host)) {
+                    down(host, until).replaceDisk();
+                }
+            }
+            case PAUSE -> host.running().ifPresent(it -> it.process.pauseUntil(until));
+            case ISOLATION -> partition(List.of(host), until);
+            case PARTITION ->
+                    partition(
+                            world.hosts.stream()
+                                    .filter(it -> it.equals(host) || dice.oneIn(3))
+                                    .toList(),
+                            until);
+            case ONE_WAY_CUT ->
+                    cut(dice.oneIn(2) ? List.of(host, other) : List.of(other, host), until);
+            case DELAY ->
+                    world.hosts.forEach(it -> {
+                        world.network.delay(
+                                it.name, host.name, dice.oneOf(1, 30, 400) * World.MILLI, until);
+                        world.network.delay(
+                                host.name, it.name, dice.oneOf(1, 30, 400) * World.MILLI, until);
+                    });
+            case RESET -> world.network.reset(host.name);
+            case HANGING_DISK -> host.disk.hangUntil(until);
+            case FULL_DISK -> host.disk.fillUntil(until);
+            case CLOCK_JUMP -> {
+                hasSkewedClocks = true;
+                host.wallOffsetMillis = dice.random().nextLong(-3_600_000, 3_600_000);
+                host.running().ifPresent(it -> it.process.setWallOffset(host.wallOffsetMillis));
+            }
+        }
+    }
+
+    private static Host down(Host host, long until) {
+        host.downUntil = until;
+        return host;
+    }
+
+    private void cut(List<Host> ends, long until) {
+        world.timeline.note("nothing goes from " + ends.getFirst() + " to " + ends.getLast());
+        world.network.cut(ends.getFirst().name, ends.getLast().name, until);
+    }
+
+    private void partition(List<Host> side, long until) {
+        world.timeline.note(side + " cannot reach the others");
+        for (Host one : side) {
+            world.hosts.stream()
+                    .filter(it -> !side.contains(it))
+                    .forEach(other -> {
+                        world.network.cut(one.name, other.name, until);
+                        world.network.cut(other.name, one.name, until);
+                    });
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package concord.simulation.world;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.face.AccessFace;
+import concord.core.request.ProtocolRequest;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Changes the cluster as people and orchestrators do, without waiting for calm.
+final class Operator {
+
+    private enum Action {
+        ADD,
+        REMOVE,
+        REPLACE,
+        RESTART,
+        MOVE,
+        TRANSFER
+    }
+
+    private final World world;
+    private final Dice dice;
+
+    Operator(World world) {
+        this.world = world;
+        this.dice = world.dice;
+    }
+
+    void run() {
+        List<Action> actions = dice.mix(List.of(Action.values()));
+        int gapMillis = dice.oneOf(1_500, 3_000, 8_000);
+        for (World.sleep(dice.below(gapMillis));
+                World.now() < World.FAULTS_END;
+                World.sleep(dice.below(gapMillis))) {
+            if (world.hasFormed() || world.kind == World.Kind.SEATS) {
+                boolean isAlone = world.era.configurations().members().size() < 2;
+                act(
+                        isAlone && !dice.oneIn(4) ? Action.ADD : dice.oneOf(actions),
+                        world.nemesis.victim());
+            }
+        }
+    }
+
+    private void act(Action action, Host host) {
+        switch (action) {
+            case ADD -> newcomer().ifPresent(this::add);
+            case REMOVE -> remove(host);
+            case REPLACE -> newcomer().ifPresent(next -> replace(host, next));
+            case RESTART ->
+                    stop(
+                            host,
+                            () ->
+                                    host.downUntil =
+                                            World.now() + dice.oneOf(0, 500, 3_000) * World.MILLI);
+            case MOVE ->
+                    stop(
+                            host,
+                            () -> {
+                                if (host.knowsItself) {
+                                    host.port = world.newPort();
+                                    host.hasMoved = true;
+                                    world.timeline.note("moves to " + host.address());
+                                }
+                            });
+            case TRANSFER -> {
+                String id = dice.oneOf(world.hosts).id;
+                call("transfer to " + id, it -> it.cluster().transfer(id));
+            }
+        }
+    }
+
+    /// A machine that waits to be added, or else a new one.
+    private Optional<Host> newcomer() {
+        List<String> members = world.era.configurations().members();
+        return dice.anyOf(
+                        world.hosts.stream()
+                                .filter(it ->
+                                        world.kind != World.Kind.AUTOPILOT
+                                                && !members.contains(it.id)
+                                                && (world.hasFormed() || !it.isFounder)))
+                .map(this::emptied)
+                .or(() ->
+                        world.hosts.size() < World.MOST_HOSTS
+                                ? Optional.of(world.addHost())
+                                : Optional.empty());
+    }
+
+    /// The manual asks for an empty directory before a removed member is added again.
+    private Host emptied(Host host) {
+        if ((host.isFounder || world.era.configurations().hasHad(host.id))
+                && host.hasJoined()
+                && world.canSpare(host)) {
+            host.replaceDisk();
+        }
+        return host;
+    }
+
+    private void add(Host next) {
+        switch (world.kind) {
+            case BY_HAND -> call("add " + next, it -> it.cluster().add(next.name, next.address()));
+            case SEATS -> {
+                Seat seat =
+                        new Seat(1L + dice.below(1_000_000), "", next.address(), !dice.oneIn(4));
+                call(
+                        "reserve " + seat,
+                        it -> {
+                            AccessFace access = (AccessFace) it.access();
+                            access.handler()
+                                    .handle(
+                                            new ProtocolRequest.ChangeSeat(
+                                                    Seating.Change.RESERVE, seat),
+                                            access.context());
+                        });
+            }
+            case AUTOPILOT -> {}
+        }
+    }
+
+    private void remove(Host host) {
+        if (world.kind == World.Kind.AUTOPILOT && !dice.oneIn(6)) {
+            stop(
+                    host,
+                    () -> {
+                        if (world.canSpare(host)) {
+                            host.retire();
+                        }
+                    });
+        } else {
+            String id = host.id;
+            call("remove " + id, it -> it.cluster().remove(id));
+        }
+    }
+
+    private void replace(Host host, Host next) {
+        if (world.kind == World.Kind.BY_HAND) {
+            call(
+                    "replace " + host + " by " + next,
+                    it -> it.cluster().replace(host.name, next.name, next.address()));
+        } else {
+            add(next);
+            remove(host);
+        }
+    }
+
+    private void stop(Host host, Runnable then) {
+        host.running()
+                .ifPresent(it -> {
+                    world.timeline.note("SIGTERM to " + host);
+                    it.stop(then);
+                });
+    }
+
+    /// Sends a command to any open member, and does not wait for it.
+    private void call(String what, Consumer<Concord> command) {
+        dice.anyOf(world.open())
+                .ifPresent(at ->
+                        at.spawn(() ->
+                                at.member()
+                                        .ifPresent(member -> {
+                                            world.timeline.note(what);
+                                            try {
+                                                command.accept(member);
+                                                world.timeline.note(what + ": done");
+                                            } catch (ConcordException e) {
+                                                world.timeline.note(what + ": " + e.getMessage());
+                                            }
+                                        })));
+    }
+}

@@ -1,0 +1,146 @@
+package concord.simulation.world;
+
+import concord.raft.apply.LogClock;
+import concord.raft.server.Lineup;
+import concord.simulation.RareState;
+import concord.simulation.check.Configurations;
+import concord.simulation.world.Nemesis.Moment;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+
+/// The calls that are woven into a member, to tell the invariants and the [Nemesis] what it does.
+public final class Probes {
+
+    private Probes() {}
+
+    private static World world() {
+        return Host.current().world;
+    }
+
+    private static Optional<RaftServer.Division> server() {
+        return Host.current().running().map(it -> it.raft);
+    }
+
+    private static void reached(Moment moment) {
+        world().nemesis.reached(moment, Host.current());
+    }
+
+    public static void starts(RaftServer.Division server) {
+        Host host = Host.current();
+        host.id = server.getId().toString();
+        host.running().ifPresent(it -> it.raft = server);
+        world().era.raft().starts(server, host.disk);
+    }
+
+    public static void opens() {
+        Host.current().hasOpened = true;
+    }
+
+    public static void stands(RaftServer.Division server) {
+        world().era.raft().stands(server);
+    }
+
+    public static void leads(Object role, RaftServer.Division server) {
+        world().era.raft().leads(server);
+        reached(Moment.LEADERSHIP);
+    }
+
+    public static void commits(Object state, long majorityIndex, long term, boolean isLeader)
+            throws IOException {
+        if (isLeader) {
+            RaftServer.Division server = server().orElseThrow();
+            RaftLog log = server.getRaftLog();
+            long index = Math.min(majorityIndex, log.getFlushIndex());
+            if (index > log.getLastCommittedIndex()
+                    && log.get(index) instanceof LogEntryProto entry
+                    && entry.getTerm() == term) {
+                world().era.raft().commits(entry, server.getRaftConf());
+            }
+        }
+    }
+
+    public static void applies(RaftServer.Division server, LogEntryProto entry) {
+        world().era.raft().applies(entry);
+        Host.current().hasEntries = true;
+        if (entry.hasConfigurationEntry()) {
+            RaftConfiguration members = LogProtoUtils.toRaftConfiguration(entry);
+            Host host = Host.current();
+            world().era.configurations().commit(members);
+            host.knowsItself =
+                    Configurations.names(members).contains(host.id)
+                            && (host.isFounder
+                                    || world().era.configurations().isCommitted(members));
+        }
+    }
+
+    public static void configures(Object history, long index, RaftConfiguration members) {
+        server().filter(it -> it.getInfo().isLeader())
+                .ifPresent(it -> world().era.raft().proposes(it, members));
+        Configurations all = world().era.configurations();
+        if (all.logged(members)
+                && Configurations.isJoint(members)
+                && world().kind == World.Kind.AUTOPILOT) {
+            requireOpenedVoters(members);
+        }
+        if (server().filter(it -> it.getInfo().getLeaderId() != null)
+                .isPresent()) { // else it reads its own log
+            reached(all.isNew(members) ? Moment.CONFIGURATION : Moment.OLD_CONFIGURATION);
+        }
+    }
+
+    private static void requireOpenedVoters(RaftConfiguration joint) {
+        List<String> before = Lineup.names(joint.getPreviousPeers());
+        List<String> after = Lineup.names(joint.getCurrentPeers());
+        world().hosts.stream()
+                .filter(it -> after.contains(it.id) && !before.contains(it.id) && !it.hasOpened)
+                .forEach(it -> world().timeline.fail(it + " gets a vote before it has opened"));
+    }
+
+    public static void appended() {
+        server().ifPresent(world().era.raft()::appended);
+    }
+
+    public static void installsSnapshot(Object state, TermIndex last) {
+        world().timeline.note("installs the snapshot " + last);
+        world().timeline.reach(RareState.SNAPSHOT_INSTALLED);
+        reached(Moment.SNAPSHOT);
+    }
+
+    public static void truncates(RaftLog log, long index) {
+        world().timeline.note("truncates its log from index " + index);
+        world().timeline.reach(RareState.LOG_TRUNCATED);
+        if (Stream.of(log.getEntries(index, Long.MAX_VALUE))
+                .anyMatch(it ->
+                        it.getLogEntryBodyCase()
+                                == LogEntryProto.LogEntryBodyCase.CONFIGURATIONENTRY)) {
+            world().timeline.reach(RareState.CONFIGURATION_TRUNCATED);
+        }
+        reached(Moment.TRUNCATION);
+    }
+
+    public static void storedVote(Object file, RaftStorageMetadata vote) {
+        if (server().isPresent()) {
+            world().era.raft().stored(Host.current().disk, vote);
+            reached(Moment.VOTE);
+        }
+    }
+
+    public static void setsLogTime(LogClock clock) {
+        if (world().nemesis.hasSkewedClocks() && !clock.isKnown()) {
+            world().era.clients().timeJumps();
+        }
+    }
+
+    public static void assertionFailed(Throwable failure) {
+        world().timeline.fail("an assertion has failed", failure);
+    }
+}

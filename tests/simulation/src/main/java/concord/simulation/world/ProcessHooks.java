@@ -1,0 +1,109 @@
+package concord.simulation.world;
+
+import concord.simulation.kernel.JdkHooks;
+import concord.simulation.kernel.Scheduler;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.reflect.Constructor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.TimeoutExecutor;
+import org.apache.ratis.util.function.CheckedRunnable;
+
+/// Keeps the simulated processes apart from each other, and from the JVM that they share.
+public final class ProcessHooks {
+
+    private ProcessHooks() {}
+
+    public static void preempt(int site) {
+        if (JdkHooks.isPreemptible() && !Scheduler.get().process().host().isEmpty()) {
+            Host.current().world.nemesis.mayPreempt(site);
+        }
+    }
+
+    /// Returns the calling process' own value of a static field.
+    public static Object own(Object shared, String field) {
+        return JdkHooks.isPreemptible()
+                ? Scheduler.get().process().own(field, () -> another(shared))
+                : shared;
+    }
+
+    private static Object another(Object shared) {
+        return switch (shared) {
+            case AtomicLong _ -> new AtomicLong(1);
+            case Map<?, ?> _ -> new ConcurrentHashMap<>();
+            case Semaphore permits -> new Semaphore(permits.availablePermits());
+            case ScheduledThreadPoolExecutor timer ->
+                    new ScheduledThreadPoolExecutor(1, timer.getThreadFactory());
+            case ThreadPoolExecutor pool -> Executors.newCachedThreadPool(pool.getThreadFactory());
+            default -> construct(shared);
+        };
+    }
+
+    /// Calls the only constructor of an object's class, with the fields of the same types.
+    private static Object construct(Object like) {
+        try {
+            Constructor<?> constructor = like.getClass().getDeclaredConstructors()[0];
+            List<Object> arguments = new ArrayList<>();
+            for (java.lang.reflect.Field field : like.getClass().getDeclaredFields()) {
+                if (List.of(constructor.getParameterTypes()).contains(field.getType())) {
+                    field.setAccessible(true);
+                    arguments.add(field.get(like));
+                }
+            }
+            constructor.setAccessible(true);
+            return constructor.newInstance(arguments.toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot make another " + like.getClass(), e);
+        }
+    }
+
+    public static Properties properties() {
+        return Scheduler.get().process().own("properties", Properties::new);
+    }
+
+    public static TimeoutExecutor timeouts() {
+        return new TimeoutExecutor() {
+            @Override
+            public int getTaskCount() {
+                return 0;
+            }
+
+            @Override
+            @SuppressWarnings("unchecked") // a task throws nothing else that is checked
+            public <T extends Throwable> void onTimeout(
+                    TimeDuration delay, CheckedRunnable<T> task, Consumer<T> failed) {
+                var _ =
+                        JdkHooks.later(
+                                delay.toLong(TimeUnit.NANOSECONDS),
+                                () -> {
+                                    try {
+                                        task.run();
+                                    } catch (Throwable e) {
+                                        failed.accept((T) e);
+                                    }
+                                });
+            }
+        };
+    }
+
+    public static List<GarbageCollectorMXBean> getGarbageCollectorMXBeans() {
+        return List.of();
+    }
+
+    public static long freeMemory(Runtime runtime) {
+        return runtime.totalMemory();
+    }
+
+    public static void addShutdownHook(Runtime runtime, Thread hook) {}
+}

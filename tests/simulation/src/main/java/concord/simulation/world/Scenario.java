@@ -1,0 +1,128 @@
+package concord.simulation.world;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Store;
+import concord.core.Value;
+import concord.testkit.HistoryClient;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// The course of every seed: twenty seconds of clients, changes and faults, after which every
+/// member must serve again.
+final class Scenario {
+
+    private static final long TICK_MILLIS = 100;
+
+    /// Longer than the slowest wait of the product: two minutes for a new member that has died.
+    private static final long RECOVERY_LIMIT = 150_000 * World.MILLI;
+
+    private final World world;
+    private final Disaster disaster;
+
+    /// The last reason why an instance has not served; empty once it has.
+    private final Map<Instance, String> problems = new HashMap<>();
+
+    Scenario(World world) {
+        this.world = world;
+        this.disaster = new Disaster(world);
+    }
+
+    void run() {
+        Thread.startVirtualThread(world.nemesis::run);
+        Thread.startVirtualThread(new Operator(world)::run);
+        long disasterTick = world.dice.oneIn(8) ? 40 + world.dice.below(60) : -1;
+        for (long tick = 0; World.now() < World.FAULTS_END + 1_000 * World.MILLI; tick++) {
+            if (tick == disasterTick) {
+                disaster.prepare();
+            }
+            if (World.now() < World.FAULTS_END) {
+                disaster.strike();
+            }
+            tick();
+        }
+        world.timeline.note("all faults have ended");
+        awaitService();
+        world.era.clients().check();
+    }
+
+    private void tick() {
+        world.hosts.forEach(Host::supervise);
+        World.sleep(TICK_MILLIS);
+    }
+
+    private void awaitService() {
+        for (List<String> waiting = waiting(); !waiting.isEmpty(); waiting = waiting()) {
+            if (!world.hasMajority()) {
+                world.timeline.skip(
+                        "liveness, since a change raced with the loss of a disk and no majority is left");
+                return;
+            }
+            if (World.now() > World.FAULTS_END + RECOVERY_LIMIT) {
+                world.hosts.forEach(host ->
+                        host.running()
+                                .ifPresent(it -> world.timeline.note(host + ": " + it.describe())));
+                world.timeline.fail(
+                        "no service after the faults have ended: " + String.join("; ", waiting));
+                return;
+            }
+            tick();
+        }
+    }
+
+    /// The machines that must serve and have not, each with the reason.
+    private List<String> waiting() {
+        return world.hosts.stream()
+                .filter(this::mustServe)
+                .map(host -> Map.entry(host, host.running().map(this::problem).orElse("is down")))
+                .filter(it -> !it.getValue().isEmpty())
+                .map(it -> it.getKey() + " " + it.getValue())
+                .toList();
+    }
+
+    private boolean mustServe(Host host) {
+        return world.kind == World.Kind.AUTOPILOT
+                || (world.hasFormed() ? host.isMember() : host.isFounder || host.hasOpened);
+    }
+
+    private String problem(Instance instance) {
+        return instance.member()
+                .map(member ->
+                        problems.computeIfAbsent(
+                                instance,
+                                _ -> {
+                                    instance.spawn(() -> serve(instance, member));
+                                    return "has not answered";
+                                }))
+                .orElse("is not open");
+    }
+
+    /// The last reads of all keys show a write that was lost.
+    private void serve(Instance instance, Concord member) {
+        Store store = member.store().reading(Consistency.STRONG);
+        HistoryClient client = world.era.clients().newClient(store);
+        while (instance.member().isPresent()) {
+            try {
+                store.put("last", Value.of(true));
+                IntStream.range(0, Clients.KEYS).forEach(it -> client.get(world.era.prefix() + it));
+                if (disaster.hasStruck() && store.get(Disaster.HEIRLOOM).isEmpty()) {
+                    world.timeline.fail("the cluster lacks the data that it was built from");
+                }
+                if (instance.leads()) {
+                    member.cluster().compareStates();
+                }
+                String problem = member.status().problem().orElse("");
+                problems.put(instance, problem);
+                if (problem.isEmpty()) {
+                    return;
+                }
+            } catch (ConcordException e) {
+                problems.put(instance, String.valueOf(e.getMessage()));
+            }
+            World.sleep(TICK_MILLIS);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package concord.simulation.world;
+
+import concord.simulation.check.Timeline;
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.net.Network;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The machines and the network of one seed. Only one thread runs at a time, and the simulator's
+/// own code is never preempted, so nothing here needs a lock.
+final class World {
+
+    /// How the members of the cluster change.
+    enum Kind {
+        BY_HAND,
+        SEATS,
+        AUTOPILOT
+    }
+
+    static final long MILLI = 1_000_000;
+
+    /// How long faults begin. All end within a few seconds after that.
+    static final long FAULTS_END = 20_000 * MILLI;
+
+    static final int MOST_HOSTS = 7;
+
+    final Dice dice;
+    final Timeline timeline;
+    final Kind kind;
+    final Sizes sizes;
+    final Network network;
+    final Nemesis nemesis;
+    final long syncNanos;
+    final int thinkMillis;
+    final boolean leavesOnStop;
+    final Map<String, String> settings = new TreeMap<>();
+
+    /// All that are not retired.
+    final List<Host> hosts = new ArrayList<>();
+
+    private final NavigableMap<Long, List<String>> listings = new TreeMap<>();
+    private final long discoveryLag;
+    Era era;
+    String founders = "";
+    private int names;
+    private int ports = 7000;
+
+    World(Dice dice, Timeline timeline) {
+        this.dice = dice;
+        this.timeline = timeline;
+        this.kind =
+                dice.oneOf(
+                        List.of(
+                                Kind.BY_HAND,
+                                Kind.BY_HAND,
+                                Kind.SEATS,
+                                Kind.AUTOPILOT,
+                                Kind.AUTOPILOT,
+                                Kind.AUTOPILOT));
+        this.sizes = Sizes.choose(dice);
+        int latencyMicros = dice.oneOf(100, 100, 1_000, 10_000);
+        this.network = new Network(latencyMicros * 1_000L);
+        this.syncNanos = dice.oneOf(300, 300, 2_000, 8_000) * 1_000L;
+        this.thinkMillis = dice.oneOf(300, 1_000, 3_000);
+        this.leavesOnStop = kind == Kind.AUTOPILOT && !dice.oneIn(4);
+        this.discoveryLag = dice.oneOf(0, 0, 2_000, 10_000) * MILLI;
+        this.era = new Era("first/", timeline);
+        this.nemesis = new Nemesis(this, dice);
+        int size = kind == Kind.SEATS ? 1 : dice.oneOf(1, 1, 2, 3, 3, 3, 3, 4, 5);
+        configure(size);
+        found(size);
+        timeline.note(
+                "%s with %s, %s, syncs of %d us, a latency of %d us, discovery %d ms late"
+                        .formatted(
+                                kind,
+                                settings,
+                                sizes,
+                                syncNanos / 1_000,
+                                latencyMicros,
+                                discoveryLag / MILLI));
+    }
+
+    private void configure(int size) {
+        settings.put("snapshot.log-bytes", "" + sizes.snapshotLogBytes());
+        settings.put("cluster.check-interval", dice.oneOf(0, 0, 5) + "s");
+        switch (kind) {
+            case BY_HAND -> {}
+            case SEATS -> settings.put("cluster.initial-only", "true");
+            case AUTOPILOT ->
+                    settings.putAll(
+                            Map.of(
+                                    "cluster.autopilot",
+                                    "true",
+                                    "cluster.discovery",
+                                    "custom",
+                                    "cluster.bootstrap-expect",
+                                    "" + Math.min(size, 3),
+                                    "cluster.voters",
+                                    "" + dice.oneOf(1, 3, 3, 3, 5),
+                                    "cluster.replace-after",
+                                    dice.oneOf(2, 2, 5) + "s",
+                                    "cluster.leave-on-stop",
+                                    "" + leavesOnStop));
+        }
+    }
+
+    /// Adds the machines that are to form a cluster.
+    void found(int size) {
+        for (int i = 0; i < size; i++) {
+            addHost().isFounder = true;
+        }
+        founders = memberList();
+    }
+
+    /// The instances whose member is open.
+    Stream<Instance> open() {
+        return hosts.stream()
+                .flatMap(it -> it.running().stream())
+                .filter(it -> it.member().isPresent());
+    }
+
+    Host addHost() {
+        hosts.add(new Host(this, "n" + ++names));
+        return hosts.getLast();
+    }
+
+    int newPort() {
+        return ++ports;
+    }
+
+    /// All machines, as `cluster.members` lists them.
+    String memberList() {
+        return hosts.stream()
+                .map(it -> it.name + "@" + it.address())
+                .collect(Collectors.joining(","));
+    }
+
+    /// The addresses of some time ago. They include a member, since a discovery that finds none
+    /// allows a second cluster.
+    List<String> discover() {
+        listings.put(now(), hosts.stream().map(Host::address).toList());
+        Map.Entry<Long, List<String>> old =
+                Objects.requireNonNullElse(
+                        listings.floorEntry(now() - discoveryLag), listings.firstEntry());
+        boolean listsMember =
+                hosts.stream()
+                        .anyMatch(it -> it.isMember() && old.getValue().contains(it.address()));
+        return (listsMember ? old : listings.lastEntry()).getValue();
+    }
+
+    /// Whether the members that still have their disks are a majority.
+    boolean hasMajority() {
+        return isMajority(_ -> true);
+    }
+
+    private boolean isMajority(Predicate<Host> counts) {
+        return era.configurations()
+                .isMajority(
+                        id -> hosts.stream().anyMatch(it -> it.hasDataOf(id) && counts.test(it)));
+    }
+
+    boolean hasFormed() {
+        return !era.configurations().members().isEmpty();
+    }
+
+    /// Whether an operator who knows everything would give up a machine's disk.
+    boolean canSpare(Host host) {
+        return hasFormed() && isMajority(it -> it.hasEntries && !it.equals(host));
+    }
+
+    static long now() {
+        return Scheduler.get().now();
+    }
+
+    static void sleep(long millis) {
+        Scheduler.get().stall(millis * MILLI);
+    }
+}

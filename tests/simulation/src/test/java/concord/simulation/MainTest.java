@@ -1,0 +1,60 @@
+package concord.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(600)
+class MainTest {
+
+    private record Run(int exitCode, List<String> lines, String details) {}
+
+    private static Run run(String arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode =
+                Main.run(
+                        new PrintWriter(out),
+                        new PrintWriter(err),
+                        ("--workers 1 " + arguments).split(" ", -1));
+        return new Run(exitCode, out.toString().lines().toList(), err.toString());
+    }
+
+    @Test
+    void cleanSeedsGiveTheSameTracesInReverseOrder() {
+        Run forwards = run("--seeds 1..6");
+        assertEquals(0, forwards.exitCode, forwards.details);
+        assertEquals(
+                6,
+                forwards.lines.stream()
+                        .map(it -> it.replaceFirst("seed . ok ", ""))
+                        .distinct()
+                        .count());
+        assertEquals(forwards.lines, run("--seeds 6..1").lines.reversed());
+    }
+
+    @Test
+    void aFailureComesWithItsTimelineAndItsCommand() {
+        Run run = run("--seeds 1..20 --fail-fast --bug no-fsync");
+        assertEquals(1, run.exitCode);
+        assertTrue(
+                run.lines.getLast().matches("seed \\d+ FAILED .* not synced on a majority .*"),
+                run::toString);
+        assertTrue(
+                run.details.matches(
+                        "(?s).* leads in term .*tests/simulation/run --seeds \\d+ --bug no-fsync.*"),
+                run.details);
+    }
+
+    @Test
+    void aWrongRangeIsRefused() {
+        Run run = run("--seeds 1-5");
+        assertEquals(2, run.exitCode);
+        assertTrue(run.details.contains("a range like 1..200"), run.details);
+    }
+}
