@@ -550,6 +550,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public void membersChanged(RaftConfiguration configuration) {
         noteApplied(configuration);
+        try {
+            reunion.membersChanged(configuration);
+        } catch (IOException e) {
+            member.logMachine().notifyLogFailed(e, null);
+        }
         long index = configuration.getLogEntryIndex();
         decisions.applied(
                 Lineup.of(configuration), !isReplayed(index) && !consent.precedesJoin(index));

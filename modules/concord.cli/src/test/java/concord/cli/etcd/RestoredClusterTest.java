@@ -85,6 +85,16 @@ class RestoredClusterTest {
         assertWaits(restore(2), "m0 is in a cluster that already had a member m2");
     }
 
+    /// Another member may since have been added under its name.
+    @Test
+    void aMemberThatWasRemovedBeforeItsFirstStartStaysOut() {
+        List<Concord> two = start(restore(0), restore(1));
+        two.getFirst().cluster().remove("m2");
+        two.forEach(RestoredClusterTest::value);
+
+        assertWaits(restore(2), "is in a cluster that already had a member m2");
+    }
+
     @Test
     void aMemberFromAnotherFileStaysOutAndSaysWhy() {
         List<Concord> two = start(restore(1), restore(2));

@@ -1,6 +1,7 @@
 package concord.raft.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
@@ -27,6 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 
 /// Gives members that were restored separately a cluster id that no earlier restore has had, even
 /// one of the same file with the same token.
@@ -194,6 +197,20 @@ public final class Reunion {
             keep(own.with(Enlistment.read(request)));
         }
         return Json.bytes(own.json().put("backs", backed));
+    }
+
+    /// Spends the ticket of a member that is removed before it has entered. Another may be added
+    /// under its name, and a restored directory must not take that one's vote.
+    public synchronized void membersChanged(RaftConfiguration applied) throws IOException {
+        for (RaftPeer before : applied.getPreviousPeers()) {
+            String name = before.getId().toString();
+            if (!own.seed().isEmpty()
+                    && !applied.getCurrentPeers().contains(before)
+                    && !own.tickets().containsKey(name)
+                    && own.tickets().size() < Cluster.MAX_INSTANCES) {
+                keep(own.with(Enlistment.of(name, own.seed())));
+            }
+        }
     }
 
     private void keep(Enlistment next) throws IOException {
