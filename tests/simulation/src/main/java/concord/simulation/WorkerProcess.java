@@ -22,6 +22,8 @@ final class WorkerProcess implements AutoCloseable {
                     "-Xmn600m",
                     "-XX:+UseSerialGC",
                     "-XX:ActiveProcessorCount=2",
+                    "-XX:+IgnoreUnrecognizedVMOptions",
+                    "-XX:+UseTransparentHugePages",
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:hashCode=2",
                     "-XX:+DisplayVMOutputToStderr",

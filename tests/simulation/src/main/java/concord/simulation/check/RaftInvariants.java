@@ -1,13 +1,18 @@
 package concord.simulation.check;
 
+import concord.raft.server.Lineup;
 import concord.simulation.RareState;
 import concord.simulation.disk.Disk;
 import concord.simulation.kernel.Scheduler;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -97,7 +102,7 @@ public final class RaftInvariants {
     /// The voters change only when the configuration before is committed (Raft paper, §6).
     public void proposes(RaftServer.Division leader, RaftConfiguration next) {
         RaftConfiguration before = leader.getRaftConf();
-        if (Configurations.isJoint(before) != Configurations.isJoint(next)
+        if (!halves(before).equals(halves(next))
                 && (lastCommit == null
                         || lastCommit.entry.getIndex() < before.getLogEntryIndex())) {
             timeline.fail(
@@ -106,6 +111,13 @@ public final class RaftInvariants {
                             + Configurations.describe(before)
                             + ", which is not committed");
         }
+    }
+
+    private static Set<List<String>> halves(RaftConfiguration members) {
+        return Stream.of(members.getPreviousPeers(), members.getCurrentPeers())
+                .filter(it -> !it.isEmpty())
+                .map(Lineup::names)
+                .collect(Collectors.toSet());
     }
 
     /// A leader commits an entry of its own term. The disks themselves are searched for its bytes.

@@ -121,6 +121,13 @@ public final class JdkPatch {
                                         && limit.constantValue().equals(1024L)
                                 ? CodeBuilder::lconst_0
                                 : null);
+        weaver.in(
+                "java/util/concurrent/.*",
+                (_, it) ->
+                        it instanceof InvokeInstruction call
+                                        && call.name().equalsString("onSpinWait")
+                                ? _ -> {}
+                                : null);
         // The order of Set.of and Map.of.
         weaver.in(
                 "java/util/ImmutableCollections",

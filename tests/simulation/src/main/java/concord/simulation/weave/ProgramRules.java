@@ -33,6 +33,7 @@ final class ProgramRules {
         rules.disk();
         rules.network();
         rules.sizes();
+        rules.polls();
         rules.probes();
         rules.preemption();
     }
@@ -134,6 +135,12 @@ final class ProgramRules {
         weaver.returns(keys + ".preallocatedSize", Hook.of(hooks + "preallocated")::call);
         weaver.returns(keys + ".segmentSizeMax", Hook.of(hooks + "segment")::call);
         weaver.returns(keys + "$Appender.snapshotChunkSizeMax", Hook.of(hooks + "chunk")::call);
+    }
+
+    /// The quickest polls, for other members and for a leader, would take much of a run's time.
+    private void polls() {
+        replaceConstant(RAFT + "form/Formation", 40L, code -> code.loadConstant(200L));
+        replaceConstant(RAFT + "read/ReadBarrier", 10L, code -> code.loadConstant(50L));
     }
 
     private void probes() {
