@@ -43,8 +43,8 @@ class StalledMemberTest {
                 .start(directory);
     }
 
-    private AutoCloseable releasing() {
-        return () -> brakes.values().forEach(Brakes::release);
+    private void releaseAll() {
+        brakes.values().forEach(Brakes::release);
     }
 
     private static CompletableFuture<?> put(Concord member) {
@@ -65,7 +65,7 @@ class StalledMemberTest {
     @EnumSource
     void aLeaderHandsOverUntilItWorksAgain(Brakes.On work) throws Exception {
         try (TestCluster cluster = three();
-                var _ = releasing()) {
+                AutoCloseable _ = this::releaseAll) {
             Concord leader = cluster.awaitLeader();
             String id = leader.status().node();
             Concord other =
@@ -90,7 +90,7 @@ class StalledMemberTest {
     @Test
     void slowDisksOnAllMembersCauseNoElection() throws Exception {
         try (TestCluster cluster = three();
-                var _ = releasing()) {
+                AutoCloseable _ = this::releaseAll) {
             Concord leader = cluster.awaitLeader();
             cluster.awaitApplied();
             String id = leader.status().node();
@@ -111,7 +111,7 @@ class StalledMemberTest {
     void aStandaloneMemberIsNotReady() throws Exception {
         Settings settings = Settings.builder().set(Settings.DATA_DIR, directory).build();
         try (Concord member = Concord.open(settings, List.of(brakes("solo")));
-                var _ = releasing()) {
+                AutoCloseable _ = this::releaseAll) {
             brakes("solo").hold(Brakes.On.SYNC);
             CompletableFuture<?> write = put(member);
             awaitOverdue(member);
