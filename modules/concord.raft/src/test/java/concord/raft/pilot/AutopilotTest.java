@@ -217,7 +217,11 @@ class AutopilotTest {
 
             fleet.brakes(stalled).release();
             fleet.awaitRest(3);
-            assertEquals(List.of(stalled), fleet.named(Role.LEARNER));
+            // The quorum lists the new voters during the change, while the old ones still vote.
+            Await.until(
+                    () -> stalled + " as the only learner, not " + fleet.named(Role.LEARNER),
+                    Await.PATIENCE,
+                    () -> fleet.named(Role.LEARNER).equals(List.of(stalled)));
         }
     }
 
