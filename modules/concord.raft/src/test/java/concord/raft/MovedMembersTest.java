@@ -11,6 +11,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
@@ -44,6 +45,40 @@ class MovedMembersTest {
             // A majority is left only if both of the others reach each other.
             cluster.stop("n2");
             assertServes(cluster);
+        }
+    }
+
+    @Test
+    void aMovedMemberFindsALeaderThatHasMovedToo() {
+        try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
+            cluster.awaitLeader().store().put("key", Value.of(1));
+            int port = FreePorts.find(1).getFirst();
+            String outdated =
+                    "n1@127.0.0.1:%d,n2@%s,n3@%s"
+                            .formatted(port, cluster.address("n2"), cluster.address("n3"));
+            cluster.stop("n1");
+            cluster.stop("n2");
+            cluster.move("n2");
+            cluster.restart("n2");
+            Await.until(
+                    "the end of the move",
+                    () -> {
+                        try {
+                            cluster.awaitLeader().cluster().transfer("n2");
+                            return true;
+                        } catch (ConcordException.ConditionFailed inProgress) {
+                            return false;
+                        }
+                    });
+
+            try (Newcomer moved =
+                    Newcomer.of(
+                            cluster,
+                            "n1",
+                            directory,
+                            Map.of("raft.port", "" + port, "cluster.members", outdated))) {
+                assertTrue(moved.member().store().get("key").isPresent());
+            }
         }
     }
 

@@ -70,6 +70,9 @@ public final class AddressAnnouncer {
     /// Where the leader reaches another process of this member; empty if it does not.
     private volatile String runningAt = "";
 
+    /// Where another member reaches the leader, which may have moved too.
+    private volatile Optional<Endpoint> leader = Optional.empty();
+
     private long lastTick = System.nanoTime() - PROBE_INTERVAL_NANOS;
 
     /// @param self this member, at its advertised address
@@ -200,6 +203,7 @@ public final class AddressAnnouncer {
         List<Peer> others = isNew ? view.others() : view.otherVoters();
         Set<Endpoint> places = new LinkedHashSet<>(isNew ? discovery.endpoints() : Set.of());
         others.forEach(peer -> places.add(peer.address()));
+        leader.ifPresent(places::add);
         places.remove(self.address());
         byte[] message =
                 Json.bytes(
@@ -235,6 +239,12 @@ public final class AddressAnnouncer {
             if (answer.has("runningAt") && answer.path("leads").asBoolean()) {
                 runningAt = answer.path("runningAt").asText();
             }
+            if (answer.has("leader")) {
+                leader =
+                        Optional.of(
+                                Endpoint.parse(
+                                        "the leader's address", answer.path("leader").asText()));
+            }
             String problem = answer.path("problem").asText();
             return Optional.of(
                     answer.path("error").isObject()
@@ -266,6 +276,8 @@ public final class AddressAnnouncer {
                         (answer, failure) -> {
                             String problem = problem(peer, answer, failure);
                             ObjectNode reply = Json.object().put("problem", problem);
+                            view.otherLeader()
+                                    .ifPresent(it -> reply.put("leader", it.address().toString()));
                             if (problem.isEmpty()) {
                                 otherProcess(peer, Introduction.read(answer))
                                         .ifPresentOrElse(
