@@ -20,6 +20,9 @@ public final class LogProgress implements AutoCloseable {
     private final SyncedIndex synced;
     private final CommitNote committed;
 
+    /// Ratis' synced index may stand for replaced entries until this index is committed.
+    private long truncatedAt = RaftLog.INVALID_LOG_INDEX;
+
     /// @param group the directory of the group, before it starts
     public LogProgress(RaftServer server, RaftGroupId id, Path group) throws IOException {
         this.server = server;
@@ -91,16 +94,19 @@ public final class LogProgress implements AutoCloseable {
     }
 
     /// Records how far the log is synced. Called periodically by one thread.
-    public void recordSyncedIndex() {
+    public synchronized void recordSyncedIndex() {
         try {
-            synced.note(log().getFlushIndex());
+            if (log().getLastCommittedIndex() >= truncatedAt) {
+                synced.note(log().getFlushIndex());
+            }
         } catch (IOException | IllegalStateException e) {
             LOG.log(System.Logger.Level.DEBUG, "the member is starting or closing", e);
         }
     }
 
     /// Records that the entries from an index on are about to be replaced by unsynced ones.
-    public void recordTruncation(long index) {
+    public synchronized void recordTruncation(long index) {
+        truncatedAt = index;
         try {
             synced.limit(index - 1);
         } catch (IOException e) {

@@ -63,7 +63,7 @@ final class SyncedIndex implements AutoCloseable {
     }
 
     /// @param index the last synced entry; may decrease when an old leader's entries are replaced
-    synchronized void note(long index) throws IOException {
+    void note(long index) throws IOException {
         if (index != noted) {
             write(index);
             if (index < noted) {
@@ -74,7 +74,7 @@ final class SyncedIndex implements AutoCloseable {
     }
 
     /// Claims no entry after this one.
-    synchronized void limit(long index) throws IOException {
+    void limit(long index) throws IOException {
         note(Math.min(noted, index));
     }
 
