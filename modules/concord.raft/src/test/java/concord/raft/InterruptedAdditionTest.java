@@ -10,6 +10,7 @@ import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,13 +18,38 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// The leader loses its office after it has added a voter, and before that voter knows of it.
+/// The leader's messages to a member that it adds are lost.
 @Tag("long")
 @Timeout(120)
 @Isolated("Ratis' injection points are static")
 class InterruptedAdditionTest {
 
     private static final String APPEND = "RaftServerImpl.appendEntries";
+
+    /// Otherwise a former leader could take it for an earlier member of its name, and commit with
+    /// it.
+    @Test
+    void theNewMemberBeginsInTheTermOfItsInvitation(@TempDir Path directory) {
+        try (TestCluster cluster = TestCluster.of(1).start(directory);
+                Newcomer added = Newcomer.of(cluster, "n4", directory, Map.of())) {
+            Concord leader = cluster.awaitLeader();
+            CodeInjectionForTesting.put(
+                    APPEND,
+                    (_, _, _) -> {
+                        throw new IllegalStateException("the test loses this message");
+                    });
+            var addition =
+                    CompletableFuture.runAsync(
+                            () -> leader.cluster().add("n4", added.address()),
+                            Thread.ofPlatform()::start);
+            try {
+                assertEquals(leader.status().term(), added.member().status().term());
+            } finally {
+                CodeInjectionForTesting.remove(APPEND);
+            }
+            addition.join();
+        }
+    }
 
     @Test
     void theNewMemberGivesTheVoteThatTheMajorityNeeds(@TempDir Path directory) {

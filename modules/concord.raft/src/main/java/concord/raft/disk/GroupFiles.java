@@ -2,6 +2,7 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import concord.core.file.Sync;
+import concord.raft.form.Agreement;
 import concord.raft.form.ClusterId;
 import concord.raft.peer.Peer;
 import java.io.File;
@@ -45,7 +46,13 @@ public final class GroupFiles {
     /// @throws ConcordException.OpenFailed if files were lost
     public void prepare(Collection<Peer> founders) throws IOException {
         requireAll();
-        StoredMembership.keep(group, founders);
+        long term =
+                directory
+                        .formation()
+                        .filter(it -> it.isAddedTo(cluster.toString()))
+                        .map(Agreement::term)
+                        .orElse(0L);
+        StoredMembership.keep(group, founders, term);
         Sync.force(group);
         Sync.force(directory.raft());
         Sync.force(directory.root());

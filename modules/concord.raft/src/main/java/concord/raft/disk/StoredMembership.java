@@ -22,6 +22,7 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.StorageImplUtils;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.SizeInBytes;
@@ -53,13 +54,17 @@ public final class StoredMembership {
     /// stored vote is preserved. No server may have the group open.
     ///
     /// @param group the directory of the group
+    /// @param term the lowest term in which it may begin
     /// @throws ConcordException.OpenFailed if the stored membership is unreadable
-    static void keep(Path group, Collection<Peer> founders) throws IOException {
+    static void keep(Path group, Collection<Peer> founders, long term) throws IOException {
         if (hasBegun(group)) {
             return;
         }
         RaftStorageImpl storage = storage(group, RaftStorage.StartupOption.RECOVER);
         try (storage) {
+            if (storage.getMetadataFile().getMetadata().getTerm() < term) {
+                storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(term, null));
+            }
             if (!founders.isEmpty()) {
                 write(storage, founders, BEGINNING);
             }

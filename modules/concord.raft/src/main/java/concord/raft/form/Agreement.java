@@ -14,7 +14,10 @@ import java.util.Optional;
 /// @param members the initial members; empty if this member was added
 /// @param joinedAt if this member was added, the log index of a committed configuration without it:
 ///   a member of its name in an earlier one is a predecessor. Otherwise [#UNKNOWN].
-public record Agreement(String cluster, String coordinator, List<Peer> members, long joinedAt) {
+/// @param term the term of the leader that added it, or 0. The member begins in that term, so that
+///   no earlier leader can use it as a predecessor.
+public record Agreement(
+        String cluster, String coordinator, List<Peer> members, long joinedAt, long term) {
 
     /// Before every configuration. Earlier releases recorded no index.
     public static final long UNKNOWN = Long.MIN_VALUE;
@@ -22,6 +25,11 @@ public record Agreement(String cluster, String coordinator, List<Peer> members, 
     /// An agreement without an index.
     public Agreement(String cluster, String coordinator, List<Peer> members) {
         this(cluster, coordinator, members, UNKNOWN);
+    }
+
+    /// An agreement without a term.
+    public Agreement(String cluster, String coordinator, List<Peer> members, long joinedAt) {
+        this(cluster, coordinator, members, joinedAt, 0);
     }
 
     /// Copies the list.
@@ -52,6 +60,9 @@ public record Agreement(String cluster, String coordinator, List<Peer> members, 
     ObjectNode json() {
         ObjectNode object = Json.object().put("cluster", cluster).put("coordinator", coordinator);
         Json.members(object, members);
+        if (term > 0) {
+            object.put("term", term);
+        }
         return joinedAt == UNKNOWN ? object : object.put("joinedAt", joinedAt);
     }
 
@@ -60,7 +71,8 @@ public record Agreement(String cluster, String coordinator, List<Peer> members, 
                 object.path("cluster").asText(),
                 object.path("coordinator").asText(),
                 Json.members(object),
-                object.path("joinedAt").asLong(UNKNOWN));
+                object.path("joinedAt").asLong(UNKNOWN),
+                object.path("term").asLong());
     }
 
     /// The stored form.

@@ -226,7 +226,11 @@ public final class Consent {
         }
         Agreement added =
                 new Agreement(
-                        cluster, from, List.of(), step.path("joinedAt").asLong(Agreement.UNKNOWN));
+                        cluster,
+                        from,
+                        List.of(),
+                        step.path("joinedAt").asLong(Agreement.UNKNOWN),
+                        step.path("term").asLong());
         if (now == null && added.joinedAt() == Agreement.UNKNOWN) {
             invitation = added;
         } else {

@@ -253,7 +253,8 @@ public final class Membership {
                                             .put("do", "join")
                                             .put("cluster", cluster.toString())
                                             .put("name", name)
-                                            .put("joinedAt", membersAt)),
+                                            .put("joinedAt", membersAt)
+                                            .put("term", raft.term())),
                             CALL_LIMIT),
                     CALL_LIMIT.plusSeconds(1),
                     "the join request to the new member");

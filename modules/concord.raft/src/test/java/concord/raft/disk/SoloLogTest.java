@@ -24,7 +24,8 @@ class SoloLogTest {
     @TempDir Path directory;
 
     private SoloLog begin(long logEnd, long applied) throws IOException {
-        StoredMembership.keep(directory, List.of(new Peer("n1", new Endpoint("127.0.0.1", 7000))));
+        StoredMembership.keep(
+                directory, List.of(new Peer("n1", new Endpoint("127.0.0.1", 7000))), 0);
         try (OfflineGroup group = OfflineGroup.open(directory, 1 << 20)) {
             return SoloLog.beginTerm(
                     group,

@@ -50,14 +50,14 @@ class StoredMembershipTest {
 
     @Test
     void aGroupThatHasNotBegunKeepsThem() throws IOException {
-        StoredMembership.keep(group, FOUNDERS);
+        StoredMembership.keep(group, FOUNDERS, 0);
         assertEquals(List.of("n1", "n2"), kept());
     }
 
     @Test
     void aGroupThatKnowsItsMembersKeepsThose() throws IOException {
-        StoredMembership.keep(group, FOUNDERS.subList(0, 1));
-        StoredMembership.keep(group, FOUNDERS);
+        StoredMembership.keep(group, FOUNDERS.subList(0, 1), 0);
+        StoredMembership.keep(group, FOUNDERS, 0);
         assertEquals(List.of("n1"), kept());
     }
 
@@ -70,7 +70,7 @@ class StoredMembershipTest {
                 String.valueOf(
                         assertThrows(
                                         ConcordException.OpenFailed.class,
-                                        () -> StoredMembership.keep(group, FOUNDERS))
+                                        () -> StoredMembership.keep(group, FOUNDERS, 0))
                                 .getMessage());
         assertTrue(why.contains(file.toString()) && why.contains("Nothing was changed"), why);
         assertArrayEquals(damaged, Files.readAllBytes(file));
@@ -80,7 +80,7 @@ class StoredMembershipTest {
     void aGroupWithASnapshotHasBegun() throws IOException {
         Path snapshots = Files.createDirectories(group.resolve("sm"));
         Files.createFile(snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(1, 100)));
-        StoredMembership.keep(group, FOUNDERS);
+        StoredMembership.keep(group, FOUNDERS, 0);
         assertEquals(List.of(), kept());
     }
 
@@ -89,7 +89,7 @@ class StoredMembershipTest {
         Files.createFile(group.resolve("current").resolve("log_inprogress_0"));
         assertFalse(StoredMembership.hasBegun(group));
         Files.createFile(group.resolve("current").resolve("log_101-200"));
-        StoredMembership.keep(group, FOUNDERS);
+        StoredMembership.keep(group, FOUNDERS, 0);
         assertEquals(List.of(), kept());
     }
 
