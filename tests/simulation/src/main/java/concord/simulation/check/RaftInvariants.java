@@ -84,7 +84,8 @@ public final class RaftInvariants {
             timeline.fail(id + " leads a second cluster");
         }
         cluster = own;
-        if (leaders.putIfAbsent(term, id) instanceof String first) {
+        String first = leaders.putIfAbsent(term, id);
+        if (first != null) {
             timeline.fail("term " + term + " has two leaders, " + first + " and " + id);
         }
         Commit last = lastCommit;

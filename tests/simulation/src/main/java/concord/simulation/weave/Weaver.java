@@ -243,10 +243,10 @@ final class Weaver {
                 return code;
             }
         }
-        if (element instanceof InvokeInstruction call
-                && calls.get(target(call)) instanceof Hook hook) {
+        if (element instanceof InvokeInstruction call) {
             int receivers = call.opcode() == Opcode.INVOKESTATIC ? 0 : 1;
-            return hook.taking(receivers + call.typeSymbol().parameterCount())
+            return Optional.ofNullable(calls.get(target(call)))
+                    .flatMap(hook -> hook.taking(receivers + call.typeSymbol().parameterCount()))
                     .<Code>map(it ->
                             code ->
                                     code.invokestatic(

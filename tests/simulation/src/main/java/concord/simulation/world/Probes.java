@@ -60,9 +60,8 @@ public final class Probes {
             RaftServer.Division server = server().orElseThrow();
             RaftLog log = server.getRaftLog();
             long index = Math.min(majorityIndex, log.getFlushIndex());
-            if (index > log.getLastCommittedIndex()
-                    && log.get(index) instanceof LogEntryProto entry
-                    && entry.getTerm() == term) {
+            LogEntryProto entry = index > log.getLastCommittedIndex() ? log.get(index) : null;
+            if (entry != null && entry.getTerm() == term) {
                 world().era.raft().commits(entry, server.getRaftConf());
             }
         }
