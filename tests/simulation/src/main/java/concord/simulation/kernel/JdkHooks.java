@@ -95,6 +95,11 @@ public final class JdkHooks {
         return task == null ? Thread.currentThread() : task.shell;
     }
 
+    /// The real ids depend on earlier seeds. The program asks only for that of the current thread.
+    public static long threadId(Thread current) {
+        return Objects.requireNonNull(task()).number;
+    }
+
     public static @Nullable Thread twin(@Nullable Thread thread) {
         return thread != null && hasTwin(thread) ? Internals.twin(thread) : thread;
     }

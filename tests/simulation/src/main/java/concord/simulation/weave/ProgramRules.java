@@ -40,7 +40,7 @@ final class ProgramRules {
 
     private void timeAndThreads() {
         weaver.redirect("java/lang/System", "kernel/JdkHooks", "nanoTime", "currentTimeMillis");
-        weaver.redirect("java/lang/Thread", "kernel/JdkHooks", "currentThread");
+        weaver.redirect("java/lang/Thread", "kernel/JdkHooks", "currentThread", "threadId");
         weaver.redirect(
                 "java/util/concurrent/CompletableFuture", "kernel/JdkHooks", "delayedExecutor");
         // Calls from all processes are compared on one clock.
