@@ -39,14 +39,14 @@ class EtcdExportIT {
                 Concord member = Concord.inMemory(settings)) {
             Store store = member.store();
             IntStream.range(0, 300).forEach(i -> store.put("k/" + i, Value.of(Map.of("n", i))));
-            store.put(Put.of(Key.of(new byte[] {-1, 0}), Value.raw(new byte[] {-2})));
+            var _ = store.put(Put.of(Key.of(new byte[] {-1, 0}), Value.raw(new byte[] {-2})));
             store.put("large", Value.of("x".repeat(1 << 20)));
             store.leases().grant(Long.MAX_VALUE, Duration.ofMinutes(5));
             store.leases().grant(-7, Duration.ofHours(1));
             store.leases().grant(9, Duration.ofHours(2));
-            store.put(Put.of("lock", Value.raw(new byte[0])).lease(Long.MAX_VALUE));
-            store.put(Put.of("negative", Value.of(1)).lifetime(new Lifetime.Leased(-7)));
-            store.put(Put.of("ttl", Value.of(1)).ttl(Duration.ofSeconds(3_999)));
+            var _ = store.put(Put.of("lock", Value.raw(new byte[0])).lease(Long.MAX_VALUE));
+            var _ = store.put(Put.of("negative", Value.of(1)).lifetime(new Lifetime.Leased(-7)));
+            var _ = store.put(Put.of("ttl", Value.of(1)).ttl(Duration.ofSeconds(3_999)));
 
             String url = "127.0.0.1:" + ports.getFirst();
             String export = "export --to-etcd " + url + " --endpoint " + member.serve().getFirst();
