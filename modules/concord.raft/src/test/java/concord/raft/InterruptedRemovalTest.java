@@ -16,14 +16,21 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// A new leader completes a removal that its predecessor started.
 @Tag("long")
+@Isolated("Ratis' injection points are static")
 class InterruptedRemovalTest {
+
+    private static final String APPEND = "RaftServerImpl.appendEntries";
+    private static final String VOTE = "RaftServerImpl.requestVote";
 
     @TempDir Path directory;
 
@@ -84,6 +91,51 @@ class InterruptedRemovalTest {
             Durable.await(() ->
                     cluster.member(goes).status().problem().orElse("").contains("was removed"));
         }
+    }
+
+    /// If it alone had that entry, it could neither stand nor vote for a shorter log.
+    @Test
+    @Timeout(90)
+    void aLeavingLeaderDoesNotWriteTheEntryThatRemovesIt() {
+        try (TestCluster cluster =
+                TestCluster.of(2).electionTimeout(Duration.ofSeconds(1)).start(directory)) {
+            String stays = ClusterFaultsTest.id(cluster.awaitLeader());
+            String goes = ClusterFaultsTest.follower(cluster);
+            cluster.awaitApplied();
+            var _ = interruptRemoval(cluster, stays, goes, goes);
+            long committed = cluster.member(stays).status().commitIndex();
+            CodeInjectionForTesting.put(VOTE, (_, from, _) -> lose(from.toString().equals(stays)));
+            CodeInjectionForTesting.put(
+                    APPEND,
+                    (_, _, arguments) ->
+                            lose(
+                                    ((AppendEntriesRequestProto) arguments[1])
+                                            .getEntriesList().stream()
+                                                    .anyMatch(it ->
+                                                            it.hasConfigurationEntry()
+                                                                    && it.getConfigurationEntry()
+                                                                                    .getOldPeersCount()
+                                                                            == 0)));
+            try {
+                Durable.await(() -> cluster.member(stays).status().role() != Role.LEADER);
+                cluster.network().heal();
+                Durable.await(() -> cluster.member(goes).status().appliedIndex() > committed);
+                cluster.stop(goes);
+                cluster.restart(goes);
+            } finally {
+                CodeInjectionForTesting.remove(APPEND);
+                CodeInjectionForTesting.remove(VOTE);
+            }
+
+            cluster.member(stays).store().timeout(Duration.ofSeconds(30)).put("key", Value.of(1));
+        }
+    }
+
+    private static boolean lose(boolean does) {
+        if (does) {
+            throw new IllegalStateException("the test loses this message");
+        }
+        return false;
     }
 
     /// Starts a removal, and cuts off a follower's replies once it has logged the first half.

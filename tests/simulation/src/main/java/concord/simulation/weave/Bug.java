@@ -32,7 +32,8 @@ public enum Bug {
     FIRST_ENTRY,
     ONLY_LEARNERS,
     START_APPENDERS,
-    STEP_DOWN,
+    COMPLETES_CHANGE,
+    STAY_OPEN,
     UNLOCKED_ELECTION,
     UNSTORED_VOTE,
     NO_BARRIER,
@@ -62,7 +63,9 @@ public enum Bug {
             case FIRST_ENTRY -> unhook(weaver, "MemberHooks.firstEntry", "build", 1);
             case ONLY_LEARNERS -> unhook(weaver, "MemberHooks.onlyLearners", "getAllPeers", 0);
             case START_APPENDERS -> unhook(weaver, "MemberHooks.startAppenders", "forEach", 1);
-            case STEP_DOWN -> unhook(weaver, "MemberHooks.stepDown", "close", 0);
+            case COMPLETES_CHANGE ->
+                    unhook(weaver, "MemberHooks.completesChange", "isTransitional", 1);
+            case STAY_OPEN -> unhook(weaver, "MemberHooks.stayOpen", "close", 0);
             case UNLOCKED_ELECTION -> unhook(weaver, "VoteHooks.begin", "initElection", 2);
             case UNSTORED_VOTE -> unhook(weaver, "VoteHooks.store", "persistMetadata", 1);
             case NO_BARRIER ->
