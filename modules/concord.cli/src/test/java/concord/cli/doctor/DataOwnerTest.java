@@ -18,7 +18,8 @@ class DataOwnerTest {
         return directory
                 .getFileSystem()
                 .getUserPrincipalLookupService()
-                .lookupPrincipalByName("nobody");
+                .lookupPrincipalByName(
+                        Files.getOwner(directory).getName().equals("nobody") ? "root" : "nobody");
     }
 
     @Test
