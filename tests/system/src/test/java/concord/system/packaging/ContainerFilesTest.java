@@ -62,7 +62,8 @@ class ContainerFilesTest {
                 Pattern.compile("(?m)^  ([a-z-]+): ")
                         .matcher(found("(?s)```yaml(.*?)```", text("docs/autopilot.md")).group(1))
                         .results()
-                        .map(it -> "cluster." + it.group(1))
+                        // They pass the secret itself, in a variable.
+                        .map(it -> "cluster." + it.group(1).replace("secret-file", "secret"))
                         .sorted()
                         .toList(),
                 texts.keySet().stream().filter(it -> it.startsWith("cluster.")).sorted().toList());
