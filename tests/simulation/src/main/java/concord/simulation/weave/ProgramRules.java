@@ -175,6 +175,7 @@ final class ProgramRules {
     }
 
     private void preemption() {
+        weaver.before(SERVER + "StateMachineUpdater.waitForCommit", "world/ProcessHooks.spin");
         Hook preempt = Hook.of("world/ProcessHooks.preempt");
         Set<String> names =
                 Set.of(

@@ -31,6 +31,18 @@ public final class ProcessHooks {
         }
     }
 
+    /// Lets time pass in a loop that waits for another thread without blocking.
+    public static void spin() {
+        Scheduler scheduler = Scheduler.get();
+        AtomicLong lastTurn = scheduler.process().own("last turn", AtomicLong::new);
+        AtomicLong turns = scheduler.process().own("turns", AtomicLong::new);
+        if (lastTurn.getAndSet(scheduler.now()) != scheduler.now()) {
+            turns.set(0);
+        } else if (turns.incrementAndGet() > 100) {
+            World.sleep(10);
+        }
+    }
+
     /// Returns the calling process' own value of a static field.
     public static Object own(Object shared, String field) {
         return JdkHooks.isPreemptible()
