@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /// A bug to plant while the program is loaded, to show that the simulator finds it. Most take one
-/// safeguard out. `docs/reliability.md` describes each.
+/// safeguard out.
 public enum Bug {
     NONE,
     RESENT_LOG,
