@@ -138,7 +138,7 @@ final class PeerRequestHandler implements PeerService.Handler {
     /// Reports the log time, or fails if it is unknown: the wall clock is no substitute.
     private CompletionStage<byte[]> clock() {
         return member.clock().isKnown()
-                ? done(number(member.clock().now()))
+                ? done(member.clock().reading().encoded())
                 : CompletableFuture.failedFuture(
                         new IllegalStateException(node + " does not know the log time"));
     }

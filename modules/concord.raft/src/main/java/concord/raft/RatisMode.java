@@ -68,13 +68,10 @@ abstract class RatisMode implements RaftMode, ReadBarrier.Raft {
 
     private void leading(boolean begins) {
         synchronized (leadership) {
-            leading = begins;
-            if (begins && raft().leads().isEmpty()) {
-                leading = false; // leadership was lost before this notification
-            }
-            if (leading) {
-                clock.lead();
-            }
+            // Leadership may have been lost before this notification.
+            OptionalLong term = begins ? raft().leads() : OptionalLong.empty();
+            term.ifPresent(clock::lead);
+            leading = term.isPresent();
         }
         router().update();
     }

@@ -151,7 +151,7 @@ final class SoloMode implements RaftMode {
                         member.observer());
         writer = started;
         machine.notifyTermIndexUpdated(log.term(), log.lastIndex());
-        member.clock().lead();
+        member.clock().lead(log.term());
         machine.lastOrigin(self.id()).ifPresent(last -> beginSession(last.session()));
         member.committer().connect(started);
         member.observer().on(new Event.LeaderChanged(self.id(), self.id(), log.term()));

@@ -1,6 +1,8 @@
 package concord.raft.apply;
 
 import concord.core.spi.Surroundings;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /// Log time: the clock by which keys and leases expire.
@@ -11,17 +13,37 @@ import java.util.concurrent.TimeUnit;
 /// from any leader asks the others, and falls back to its wall clock only if none of them knows. On
 /// the leader, log time slews towards the wall clock by at most 0.1 % of elapsed time.
 ///
-/// Log time never goes back.
+/// An estimate may lag, so a new leader's time may be behind that of its predecessor. Each estimate
+/// therefore belongs to a term, and is given up for one of a later term. Otherwise the next leader
+/// could jump ahead again, and end leases that their holders still count on.
 public final class LogClock {
 
     /// Elapsed milliseconds per millisecond of correction towards the wall clock.
     private static final long SLEW = 1_000;
 
+    /// A member's log time, and the term of the leader that it comes from.
+    public record Reading(long millis, long term) {
+
+        /// The wire form.
+        public byte[] encoded() {
+            return ByteBuffer.allocate(2 * Long.BYTES).putLong(millis).putLong(term).array();
+        }
+
+        /// Parses the wire form.
+        ///
+        /// @param assumedTerm for a member of 0.2.0 or earlier, which sends none
+        public static Reading read(byte[] bytes, long assumedTerm) {
+            ByteBuffer in = ByteBuffer.wrap(bytes);
+            return new Reading(in.getLong(), in.hasRemaining() ? in.getLong() : assumedTerm);
+        }
+    }
+
     private final Surroundings surroundings;
 
-    /// Log time minus monotonic time, in ms; valid only when `known`.
+    /// Log time minus monotonic time, in ms.
     private long offset;
 
+    private long term = -1;
     private boolean known;
     private long newest;
     private long slewedAt;
@@ -46,35 +68,41 @@ public final class LogClock {
         return known;
     }
 
-    /// Records the time of an applied entry.
-    synchronized void applied(long logTimeMillis) {
-        newest = Math.max(newest, logTimeMillis);
-        if (known) {
-            offset = Math.max(offset, logTimeMillis - monotonicMillis());
-        }
+    /// The estimate for another member.
+    public synchronized Reading reading() {
+        return new Reading(now(), term);
     }
 
-    /// Adopts the time that the leader has just reported.
-    public synchronized void heard(long logTimeMillis) {
-        offset = logTimeMillis - monotonicMillis();
+    /// Records the time of an applied entry.
+    synchronized void applied(long entryTerm, long logTimeMillis) {
+        newest = Math.max(newest, logTimeMillis);
+        follow(entryTerm, logTimeMillis - monotonicMillis(), Long.MAX_VALUE);
+    }
+
+    /// Adopts the time that another member has reported.
+    ///
+    /// @param roundTrip the time since it was asked
+    public synchronized void heard(Reading reading, Duration roundTrip) {
+        long least = reading.millis - monotonicMillis();
+        follow(reading.term, least, least + roundTrip.toMillis());
         known = true;
     }
 
-    /// Adopts the time that another member has just reported, unless log time is already known.
-    public synchronized void told(long logTimeMillis) {
-        if (!known) {
-            heard(logTimeMillis);
+    /// Records that the offset of a term's leader is within some bounds.
+    private void follow(long leaderTerm, long least, long most) {
+        if (leaderTerm >= term) {
+            offset = leaderTerm == term ? Math.clamp(offset, least, most) : least;
+            term = leaderTerm;
         }
     }
 
     /// On the leader: the timestamp for a new entry.
     public synchronized long stamp() {
         if (!known) {
-            lead();
+            lead(term);
         }
         slew(monotonicMillis());
-        newest = now();
-        return newest;
+        return now();
     }
 
     private void slew(long monotonic) {
@@ -87,7 +115,8 @@ public final class LogClock {
     }
 
     /// Called when this member becomes leader: log time now follows its monotonic clock.
-    public synchronized void lead() {
+    public synchronized void lead(long ownTerm) {
+        term = Math.max(term, ownTerm);
         long monotonic = monotonicMillis();
         if (!known) {
             offset = now() - monotonic;

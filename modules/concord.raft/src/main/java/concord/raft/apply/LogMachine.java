@@ -139,7 +139,8 @@ public final class LogMachine extends BaseStateMachine
             return null;
         }
         setLastAppliedTermIndex(loaded.at());
-        clock.applied(loaded.logTimeMillis()); // no later entry may exist to provide it
+        // No later entry may exist to provide the time.
+        clock.applied(loaded.at().getTerm(), loaded.logTimeMillis());
         listener.onAdvanced(loaded.at().getIndex());
         return loaded.at();
     }
@@ -351,7 +352,7 @@ public final class LogMachine extends BaseStateMachine
             int commands = apply(at, entry, start);
             listener.onTimed(at.getIndex(), commands, System.nanoTime() - start);
             updateLastAppliedTermIndex(at);
-            clock.applied(entry.logTimeMillis());
+            clock.applied(at.getTerm(), entry.logTimeMillis());
             snapshots.applied(at, data.size());
             if (entry.isCheck()) {
                 listener.onCheck(at.getIndex());

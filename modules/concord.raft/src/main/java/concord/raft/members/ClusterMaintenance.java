@@ -8,7 +8,6 @@ import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -142,8 +141,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
 
     /// Asks the leader for the log time.
     public CompletableFuture<Void> askClock(Peer leader) {
-        return time(leader, silence)
-                .thenAccept(clock::heard)
+        return time(leader, view.raft().term(), silence)
                 .exceptionally(e -> {
                     answers.remove(leader.id());
                     LOG.log(
@@ -172,11 +170,8 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         CompletableFuture<?>[] answers =
                 view.others().stream()
                         .map(peer ->
-                                time(peer, timeout)
-                                        .thenAccept(time -> {
-                                            clock.told(time);
-                                            learned.complete(null);
-                                        }))
+                                time(peer, view.raft().term() - 1, timeout)
+                                        .thenRun(() -> learned.complete(null)))
                         .toArray(CompletableFuture[]::new);
         var unused =
                 CompletableFuture.allOf(answers)
@@ -184,9 +179,13 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
         return learned;
     }
 
-    private CompletableFuture<Long> time(Peer peer, Duration timeout) {
+    private CompletableFuture<Void> time(Peer peer, long assumedTerm, Duration timeout) {
+        long asked = System.nanoTime();
         return links.askQuickly(peer.address(), PeerCall.CLOCK, new byte[0], timeout)
-                .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
+                .thenAccept(answer ->
+                        clock.heard(
+                                LogClock.Reading.read(answer, assumedTerm),
+                                Duration.ofNanos(System.nanoTime() - asked)));
     }
 
     /// Probes every member for its introduction, which shows that it is alive and reports its

@@ -20,7 +20,8 @@ public enum PeerCall {
     TERM,
     /// Returns the index that a read starting now must see. Sent to the leader.
     READ_INDEX,
-    /// Returns the log time. Sent to the leader, or by a newly elected leader to all members.
+    /// Returns the log time and its term. Sent to the leader, or by a newly elected leader to all
+    /// members.
     CLOCK,
     /// Lists or changes the members. Sent to the leader.
     MANAGE,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /// Log time follows elapsed time, regardless of wall clocks.
@@ -28,8 +29,8 @@ class LogClockTest {
     @Test
     void itNeverGoesBehindAnEntryThatWasApplied() {
         long future = START.toEpochMilli() + HOURS.toMillis();
-        clock.applied(future);
-        clock.lead();
+        clock.applied(1, future);
+        clock.lead(2);
         assertEquals(future, clock.stamp());
         time.advance(Duration.ofSeconds(3));
         assertEquals(
@@ -39,9 +40,9 @@ class LogClockTest {
     @Test
     void aNewLeaderGoesOnFromTheTimeOfTheOldOneWithItsOwnWallClockHoursAhead() {
         long leaders = START.toEpochMilli() - HOURS.toMillis();
-        clock.heard(leaders);
+        hear(1, leaders);
         time.advance(Duration.ofSeconds(10));
-        clock.lead();
+        clock.lead(2);
         long stamp = clock.stamp();
         assertEquals(leaders + 10_000, stamp);
     }
@@ -49,9 +50,9 @@ class LogClockTest {
     @Test
     void aNewLeaderGoesOnFromTheTimeOfTheOldOneWithItsOwnWallClockHoursBehind() {
         long leaders = START.toEpochMilli() + HOURS.toMillis();
-        clock.heard(leaders);
+        hear(1, leaders);
         time.advance(Duration.ofSeconds(10));
-        clock.lead();
+        clock.lead(2);
         assertEquals(leaders + 10_000, clock.stamp());
     }
 
@@ -59,22 +60,22 @@ class LogClockTest {
     void aClockWithoutTheLogTimeAdoptsThatOfAnotherMember() {
         assertFalse(clock.isKnown());
         long others = START.toEpochMilli() - HOURS.toMillis();
-        clock.told(others);
+        hear(1, others);
         assertTrue(clock.isKnown());
-        clock.lead();
+        clock.lead(2);
         assertEquals(others, clock.stamp());
     }
 
     @Test
     void aClockWithTheLogTimeIgnoresThatOfAnotherMember() {
-        clock.lead();
-        clock.told(START.toEpochMilli() + HOURS.toMillis());
+        clock.lead(2);
+        hear(1, START.toEpochMilli() + HOURS.toMillis());
         assertEquals(START.toEpochMilli(), clock.stamp());
     }
 
     @Test
     void aWallClockThatJumpsMovesItByAThousandthOfWhatPassesAtMost() {
-        clock.lead();
+        clock.lead(2);
         long before = clock.stamp();
         time.jumpWall(HOURS);
         assertEquals(before, clock.stamp());
@@ -87,7 +88,7 @@ class LogClockTest {
 
     @Test
     void itNeverGoesBack() {
-        clock.lead();
+        clock.lead(2);
         long last = clock.stamp();
         time.jumpWall(HOURS.negated());
         for (int i = 0; i < 1_000; i++) {
@@ -96,7 +97,36 @@ class LogClockTest {
             assertTrue(next >= last);
             last = next;
         }
-        clock.heard(last - 60_000);
+        hear(1, last - 60_000);
         assertTrue(clock.now() >= last);
+    }
+
+    @Test
+    void aThirdLeaderDoesNotJumpBackToTheTimeOfTheFirst() {
+        hear(1, 60_000);
+        clock.applied(2, 55_000);
+        hear(1, 60_000);
+        clock.lead(3);
+        assertEquals(55_000, clock.stamp());
+    }
+
+    @Test
+    void aLateReplyDoesNotSetTheTimeBack() {
+        hear(1, 60_000);
+        time.advance(Duration.ofSeconds(5));
+        clock.heard(new LogClock.Reading(60_000, 1), Duration.ofSeconds(5));
+        assertEquals(65_000, clock.now());
+    }
+
+    @Test
+    void aReadingIsUnderstoodWithAndWithoutItsTerm() {
+        var reading = new LogClock.Reading(60_000, 7);
+        assertEquals(reading, LogClock.Reading.read(reading.encoded(), 1));
+        assertEquals(
+                reading, LogClock.Reading.read(Arrays.copyOf(reading.encoded(), Long.BYTES), 7));
+    }
+
+    private void hear(long term, long millis) {
+        clock.heard(new LogClock.Reading(millis, term), Duration.ZERO);
     }
 }
