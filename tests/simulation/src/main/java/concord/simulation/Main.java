@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 public final class Main implements Callable<Integer> {
 
     /// A shorter run is over before the second compiler has paid for itself.
-    private static final int WARM_SEEDS = 1_000;
+    private static final int WARM_SEEDS = 300;
 
     /// A range of seeds, which may count down.
     record Seeds(long first, long last) {

@@ -20,6 +20,7 @@ public enum RareState {
     ADDRESS_CHANGED,
     SEAT_TAKEN,
     LOCK_LOST,
+    SERVED_WITHOUT_A_MACHINE,
     RECOVERED,
     RESTORED;
 

@@ -24,6 +24,12 @@ final class WorkerProcess implements AutoCloseable {
                     "-XX:ActiveProcessorCount=2",
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UseTransparentHugePages",
+                    // The profile is flat, so it pays to compile many methods soon.
+                    "-XX:FreqInlineSize=60",
+                    "-XX:MaxInlineLevel=6",
+                    "-XX:InlineSmallCode=700",
+                    "-XX:LoopOptsCount=5",
+                    "-XX:-UseSuperWord",
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:hashCode=2",
                     "-XX:+DisplayVMOutputToStderr",

@@ -1,8 +1,6 @@
 package concord.simulation.check;
 
 import concord.core.Store;
-import concord.core.recipe.Lock;
-import concord.simulation.RareState;
 import concord.testkit.Findings;
 import concord.testkit.Histories;
 import concord.testkit.History;
@@ -11,6 +9,7 @@ import concord.testkit.WatchCheck;
 import concord.testkit.WatchLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// What the clients of one cluster must see: linearizable calls, complete watches, and one holder
 /// of the lock at a time.
@@ -36,25 +35,26 @@ public final class ClientInvariants {
         return watches.getLast();
     }
 
-    /// A leader has had to take the log time from a wrong wall clock, which ends locks early.
+    /// A leader has had to take the log time from its wall clock, which was ahead and so ends locks
+    /// early.
     public void timeJumps() {
         hasTimeJumped = true;
     }
 
     /// Asks a holder whether it holds the lock, which it must not once a later one has said so.
-    public boolean holds(Lock.Held held) {
+    public boolean holds(long token, BooleanSupplier isHeld) {
         long newest = newestToken;
-        if (!held.isHeld()) {
-            timeline.reach(RareState.LOCK_LOST);
+        if (!isHeld.getAsBoolean()) {
+
             return false;
         }
-        if (held.token() < newest && hasTimeJumped) {
-            timeline.skip("one holder, since the log time had to come from a wrong wall clock");
-        } else if (held.token() < newest) {
-            timeline.fail(
-                    "the lock has two holders, with the tokens " + held.token() + " and " + newest);
+        if (token < newest && hasTimeJumped) {
+            timeline.skip(
+                    "one holder, since the log time had to come from a wall clock that was ahead");
+        } else if (token < newest) {
+            timeline.fail("the lock has two holders, with the tokens " + token + " and " + newest);
         }
-        newestToken = Math.max(newestToken, held.token());
+        newestToken = Math.max(newestToken, token);
         return true;
     }
 

@@ -34,6 +34,9 @@ public final class RaftInvariants {
     /// The disks that each member has had, the present one last.
     private final Map<String, SequencedSet<Disk>> disks = new HashMap<>();
 
+    /// The commit index when a member last began with an empty disk.
+    private final Map<String, Long> rebuiltAt = new HashMap<>();
+
     private final Map<Long, String> leaders = new HashMap<>();
     private final Map<Long, LogEntryProto> applied = new HashMap<>();
     private final Map<Disk, RaftStorageMetadata> votes = new HashMap<>();
@@ -45,7 +48,11 @@ public final class RaftInvariants {
     }
 
     public void starts(RaftServer.Division server, Disk disk) {
-        disks.computeIfAbsent(server.getId().toString(), _ -> new LinkedHashSet<>()).add(disk);
+        String id = server.getId().toString();
+        Set<Disk> own = disks.computeIfAbsent(id, _ -> new LinkedHashSet<>());
+        if (own.add(disk) && own.size() > 1 && lastCommit != null) {
+            rebuiltAt.put(id, lastCommit.entry.getIndex());
+        }
     }
 
     public void appended(RaftServer.Division server) {
@@ -64,6 +71,13 @@ public final class RaftInvariants {
             timeline.fail(
                     server.getId()
                             + " stands for election without a vote, in "
+                            + Configurations.describe(members));
+        }
+        if (members.getLogEntryIndex()
+                <= rebuiltAt.getOrDefault(server.getId().toString(), Long.MIN_VALUE)) {
+            timeline.fail(
+                    server.getId()
+                            + " stands for election as its predecessor, in "
                             + Configurations.describe(members));
         }
         if (Configurations.isJoint(members)) {

@@ -36,6 +36,8 @@ public enum Bug {
     STAY_OPEN,
     UNLOCKED_ELECTION,
     UNSTORED_VOTE,
+    STALE_LOG_TIME,
+    BLIND_REENTRY,
     NO_BARRIER,
     NO_FSYNC,
     WALL_CLOCK_EXPIRY;
@@ -68,6 +70,18 @@ public enum Bug {
             case STAY_OPEN -> unhook(weaver, "MemberHooks.stayOpen", "close", 0);
             case UNLOCKED_ELECTION -> unhook(weaver, "VoteHooks.begin", "initElection", 2);
             case UNSTORED_VOTE -> unhook(weaver, "VoteHooks.store", "persistMetadata", 1);
+            case STALE_LOG_TIME ->
+                    weaver.atEntry(
+                            RAFT + "apply/LogClock.applied", code -> code.lconst_0().lstore(1));
+            case BLIND_REENTRY ->
+                    weaver.in(
+                            "concord/core/recipe/FencedLock",
+                            (method, it) ->
+                                    method.endsWith(".tryLock")
+                                                    && it instanceof InvokeInstruction call
+                                                    && call.name().equalsString("isHeld")
+                                            ? code -> code.pop().iconst_1()
+                                            : null);
             case NO_BARRIER ->
                     weaver.returns(RAFT + "RaftEngine.awaitedBarrier", Bug::completedFuture);
             case NO_FSYNC ->

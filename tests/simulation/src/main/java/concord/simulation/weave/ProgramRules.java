@@ -161,6 +161,8 @@ final class ProgramRules {
         weaver.before(RAFT + "apply/LogClock.lead", hooks + "setsLogTime");
         weaver.after(
                 RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");
+        weaver.after(RAFT + "commit/LogEntry.stamp", hooks + "stamped");
+        weaver.before(RAFT + "apply/LogMachine.applyLocked", hooks + "appliesCommands");
         weaver.before(RAFT + "Opening.end", hooks + "opens");
         // A member would catch the error.
         Hook failed = Hook.of(hooks + "assertionFailed");

@@ -7,12 +7,15 @@ import concord.core.ErrorCode;
 import concord.core.Store;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.recipe.FencedLock;
 import concord.core.recipe.Lock;
+import concord.simulation.RareState;
 import concord.testkit.Answer;
 import concord.testkit.Ask;
 import concord.testkit.HistoryClient;
 import concord.testkit.WatchLog;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /// The threads of an application that use its member: they write, read strongly, watch and lock.
 final class Clients {
@@ -94,14 +97,32 @@ final class Clients {
     }
 
     private void holdLock() {
-        new Lock(store, era.prefix() + "lock", Duration.ofSeconds(3))
-                .acquire(Duration.ofSeconds(6))
-                .ifPresent(held -> {
-                    try (held) {
-                        for (int i = dice.below(60); i >= 0 && era.clients().holds(held); i--) {
-                            World.sleep(100);
-                        }
-                    }
-                });
+        FencedLock lock =
+                new Lock(store, era.prefix() + "lock", Duration.ofSeconds(3)).forThreads();
+        try {
+            if (lock.tryLock(6, TimeUnit.SECONDS)) {
+                for (int i = dice.below(60);
+                        i >= 0 && era.clients().holds(lock.token(), () -> reenters(lock));
+                        i--) {
+                    World.sleep(100);
+                }
+                lock.unlock();
+            }
+        } catch (IllegalStateException lost) {
+            world.timeline.reach(RareState.LOCK_LOST);
+        } catch (InterruptedException e) {
+            world.timeline.fail("a client was interrupted", e);
+        }
+    }
+
+    /// Checks a lock as Spring's leader election does.
+    private static boolean reenters(FencedLock lock) {
+        try {
+            lock.lock();
+            lock.unlock();
+            return true;
+        } catch (IllegalStateException lost) {
+            return false;
+        }
     }
 }

@@ -2,6 +2,7 @@ package concord.simulation.world;
 
 import concord.simulation.check.ClientInvariants;
 import concord.simulation.check.Configurations;
+import concord.simulation.check.LogTime;
 import concord.simulation.check.RaftInvariants;
 import concord.simulation.check.Timeline;
 
@@ -12,6 +13,7 @@ record Era(
         String prefix,
         RaftInvariants raft,
         Configurations configurations,
+        LogTime time,
         ClientInvariants clients) {
 
     Era(String prefix, Timeline timeline) {
@@ -19,6 +21,7 @@ record Era(
                 prefix,
                 new RaftInvariants(timeline),
                 new Configurations(timeline),
+                new LogTime(timeline),
                 new ClientInvariants(timeline));
     }
 }

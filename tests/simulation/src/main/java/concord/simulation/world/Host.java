@@ -35,6 +35,9 @@ final class Host {
     /// Whether it has applied a configuration that names it, and so could announce a new address.
     boolean knowsItself;
 
+    /// Whether it stays down for as long as the others are a majority, until they have served.
+    boolean isBroken;
+
     /// Its supervisor starts no instance before this time.
     long downUntil;
 
@@ -118,7 +121,7 @@ final class Host {
 
     /// Starts an instance if one is due.
     void supervise() {
-        if (instance == null && World.now() >= downUntil) {
+        if (instance == null && !isBroken && World.now() >= downUntil) {
             instance = new Instance(this);
             instance.start();
         }

@@ -4,13 +4,15 @@ import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
 import java.util.List;
 
-/// Injects the faults of a seed, at random times and at delicate moments. Each ends by itself.
+/// Injects the faults of a seed, at random times and at delicate moments. Each ends by itself,
+/// except a breakdown: see [Host#isBroken].
 final class Nemesis {
 
     private enum Fault {
         KILL,
         POWER_LOSS,
         BLACKOUT,
+        BREAKDOWN,
         LOST_DISK,
         PAUSE,
         ISOLATION,
@@ -42,7 +44,7 @@ final class Nemesis {
     private final int aimsOneIn;
     private final long preemptionSalt;
     private final int longestStallMillis;
-    private boolean hasSkewedClocks;
+
     private boolean isSuspended;
 
     Nemesis(World world, Dice dice) {
@@ -72,10 +74,6 @@ final class Nemesis {
                                 .filter(it -> it.running().filter(Instance::leads).isPresent()))
                 .filter(_ -> dice.oneIn(2))
                 .orElseGet(() -> dice.oneOf(world.hosts));
-    }
-
-    boolean hasSkewedClocks() {
-        return hasSkewedClocks;
     }
 
     void reached(Moment moment, Host host) {
@@ -137,6 +135,10 @@ final class Nemesis {
             case POWER_LOSS -> down(host, until).losePower();
             case BLACKOUT ->
                     world.hosts.forEach(it -> down(it, dice.oneIn(3) ? until : 0).losePower());
+            case BREAKDOWN -> {
+                host.isBroken = true;
+                down(host, until).losePower();
+            }
             case LOST_DISK -> {
                 if (world.canSpare(host)) {
                     down(host, until).replaceDisk();
@@ -163,7 +165,6 @@ final class Nemesis {
             case HANGING_DISK -> host.disk.hangUntil(until);
             case FULL_DISK -> host.disk.fillUntil(until);
             case CLOCK_JUMP -> {
-                hasSkewedClocks = true;
                 host.wallOffsetMillis = dice.random().nextLong(-3_600_000, 3_600_000);
                 host.running().ifPresent(it -> it.process.setWallOffset(host.wallOffsetMillis));
             }

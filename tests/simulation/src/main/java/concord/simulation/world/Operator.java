@@ -17,6 +17,7 @@ final class Operator {
         ADD,
         REMOVE,
         REPLACE,
+        REBUILD,
         RESTART,
         MOVE,
         TRANSFER
@@ -50,6 +51,7 @@ final class Operator {
             case ADD -> newcomer().ifPresent(this::add);
             case REMOVE -> remove(host);
             case REPLACE -> newcomer().ifPresent(next -> replace(host, next));
+            case REBUILD -> rebuild(host);
             case RESTART ->
                     stop(
                             host,
@@ -132,6 +134,14 @@ final class Operator {
         } else {
             String id = host.id;
             call("remove " + id, it -> it.cluster().remove(id));
+        }
+    }
+
+    private void rebuild(Host host) {
+        remove(host);
+        World.sleep(dice.oneOf(300, 1_000));
+        if (world.hosts.contains(host) && !host.isMember() && World.now() < World.FAULTS_END) {
+            add(emptied(host));
         }
     }
 

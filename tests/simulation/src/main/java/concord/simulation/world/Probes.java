@@ -133,8 +133,16 @@ public final class Probes {
         }
     }
 
+    public static void stamped(byte[] entry, long logTimeMillis) {
+        world().era.time().stamped(entry, logTimeMillis);
+    }
+
+    public static void appliesCommands(Object machine, LogEntryProto entry) {
+        world().era.time().applies(entry);
+    }
+
     public static void setsLogTime(LogClock clock) {
-        if (world().nemesis.hasSkewedClocks() && !clock.isKnown()) {
+        if (!clock.isKnown() && world().era.time().restartsAt(clock.now())) {
             world().era.clients().timeJumps();
         }
     }

@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Store;
 import concord.core.Value;
+import concord.simulation.RareState;
 import concord.testkit.HistoryClient;
 import java.util.HashMap;
 import java.util.List;
@@ -16,9 +17,6 @@ import java.util.stream.IntStream;
 final class Scenario {
 
     private static final long TICK_MILLIS = 100;
-
-    /// Longer than the slowest wait of the product: two minutes for a new member that has died.
-    private static final long RECOVERY_LIMIT = 150_000 * World.MILLI;
 
     private final World world;
     private final Disaster disaster;
@@ -45,13 +43,48 @@ final class Scenario {
             tick();
         }
         world.timeline.note("all faults have ended");
+        awaitMajority();
         awaitService();
         world.era.clients().check();
     }
 
     private void tick() {
+        if (hasBreakdown() && !world.canSpareAll(it -> it.isBroken)) {
+            repair();
+        }
         world.hosts.forEach(Host::supervise);
         World.sleep(TICK_MILLIS);
+    }
+
+    private boolean hasBreakdown() {
+        return world.hosts.stream().anyMatch(it -> it.isBroken);
+    }
+
+    private void repair() {
+        world.timeline.note("the broken machines are repaired");
+        world.hosts.forEach(it -> it.isBroken = false);
+    }
+
+    /// A majority must serve without the machines that have broken down.
+    private void awaitMajority() {
+        while (hasBreakdown()) {
+            if (world.open().map(this::problem).anyMatch(String::isEmpty)) {
+                world.timeline.reach(RareState.SERVED_WITHOUT_A_MACHINE);
+                repair();
+                problems.clear();
+            }
+            requireTime("a majority runs, but does not serve");
+            tick();
+        }
+    }
+
+    private void requireTime(String failure) {
+        if (World.now() > World.FAULTS_END + recoveryLimit()) {
+            world.hosts.forEach(host ->
+                    host.running()
+                            .ifPresent(it -> world.timeline.note(host + ": " + it.describe())));
+            world.timeline.fail(failure);
+        }
     }
 
     private void awaitService() {
@@ -61,16 +94,15 @@ final class Scenario {
                         "liveness, since a change raced with the loss of a disk and no majority is left");
                 return;
             }
-            if (World.now() > World.FAULTS_END + RECOVERY_LIMIT) {
-                world.hosts.forEach(host ->
-                        host.running()
-                                .ifPresent(it -> world.timeline.note(host + ": " + it.describe())));
-                world.timeline.fail(
-                        "no service after the faults have ended: " + String.join("; ", waiting));
-                return;
-            }
+            requireTime("no service after the faults have ended: " + String.join("; ", waiting));
             tick();
         }
+    }
+
+    /// Longer than the slowest wait of the product: two minutes for a new voter that has died while
+    /// it was added by hand, and otherwise one for a founder that has vanished.
+    private long recoveryLimit() {
+        return (world.kind == World.Kind.BY_HAND ? 150_000 : 90_000) * World.MILLI;
     }
 
     /// The machines that must serve and have not, each with the reason.
@@ -111,7 +143,7 @@ final class Scenario {
                 if (disaster.hasStruck() && store.get(Disaster.HEIRLOOM).isEmpty()) {
                     world.timeline.fail("the cluster lacks the data that it was built from");
                 }
-                if (instance.leads()) {
+                if (instance.leads() && !hasBreakdown()) {
                     member.cluster().compareStates();
                 }
                 String problem = member.status().problem().orElse("");

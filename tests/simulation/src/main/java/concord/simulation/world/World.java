@@ -172,7 +172,11 @@ final class World {
 
     /// Whether an operator who knows everything would give up a machine's disk.
     boolean canSpare(Host host) {
-        return hasFormed() && isMajority(it -> it.hasEntries && !it.equals(host));
+        return canSpareAll(host::equals);
+    }
+
+    boolean canSpareAll(Predicate<Host> isLost) {
+        return hasFormed() && isMajority(it -> it.hasEntries && !isLost.test(it));
     }
 
     static long now() {

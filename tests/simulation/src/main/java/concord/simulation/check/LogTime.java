@@ -1,0 +1,62 @@
+package concord.simulation.check;
+
+import concord.simulation.kernel.Scheduler;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/// Log time must not outrun the true time from one committed entry to a later one. Otherwise a
+/// lease ends while its holder still counts on it.
+public final class LogTime {
+
+    /// The slew and the drift of two clocks, each a thousandth.
+    private static final double GAIN = 0.003;
+
+    private static final long ROUNDING_MILLIS = 10;
+
+    private final Timeline timeline;
+
+    /// By how much log time was ahead when each entry was stamped.
+    private final Map<ByteBuffer, Double> leads = new HashMap<>();
+
+    private double allowedLead = Double.POSITIVE_INFINITY;
+
+    public LogTime(Timeline timeline) {
+        this.timeline = timeline;
+    }
+
+    private static double lead(long logTimeMillis) {
+        return logTimeMillis - Scheduler.get().now() / 1e6 * (1 + GAIN);
+    }
+
+    public void stamped(byte[] entry, long logTimeMillis) {
+        leads.put(ByteBuffer.wrap(entry), lead(logTimeMillis));
+    }
+
+    public void applies(LogEntryProto entry) {
+        Double lead =
+                leads.remove(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+        if (lead == null) {
+            return;
+        }
+        if (lead > allowedLead + ROUNDING_MILLIS) {
+            timeline.fail(
+                    "log time jumps ahead by "
+                            + Math.round(lead - allowedLead)
+                            + " ms at entry "
+                            + TermIndex.valueOf(entry));
+        }
+        allowedLead = Math.min(allowedLead, lead);
+    }
+
+    /// Allows a leader to use its wall clock, since no member that stayed up has answered.
+    ///
+    /// @return whether log time jumps ahead with that
+    public boolean restartsAt(long logTimeMillis) {
+        boolean jumps = lead(logTimeMillis) > allowedLead + ROUNDING_MILLIS;
+        allowedLead = Math.max(allowedLead, lead(logTimeMillis));
+        return jumps;
+    }
+}
