@@ -73,6 +73,12 @@ final class SegmentScan {
         return new SegmentScan(bytes, startIndex, syncedIndex).scan();
     }
 
+    /// Whether a segment is intact, and ends before an index.
+    static boolean endsBefore(long index, byte[] bytes, long startIndex) {
+        SegmentScan scan = new SegmentScan(bytes, startIndex, Long.MAX_VALUE);
+        return scan.scan() instanceof Finding.Whole && scan.lastIndex < index;
+    }
+
     private Finding scan() {
         int offset = HEADER.length;
         if (lastNonZero < offset) {

@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+import concord.core.file.Sync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +98,21 @@ record Segments(Path directory, List<Segment> all) {
                             + " If it is lost: "
                             + RepairAdvice.REBUILD);
         }
+    }
+
+    /// Deletes an open segment that ends before a snapshot, as a crash leaves it just after the
+    /// snapshot was received. Ratis would vote by its last entry, and could append no other.
+    Segments deleteOvertaken(long snapshotIndex) throws IOException {
+        for (Segment segment : all) {
+            if (segment.isOpen()
+                    && segment.first <= snapshotIndex
+                    && SegmentScan.endsBefore(
+                            snapshotIndex, Files.readAllBytes(segment.path), segment.first)) {
+                Files.delete(segment.path);
+                Sync.force(directory);
+            }
+        }
+        return in(directory);
     }
 
     /// The index up to which the log can be purged because a snapshot covers it.

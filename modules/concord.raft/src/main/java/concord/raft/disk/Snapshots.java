@@ -160,7 +160,7 @@ public final class Snapshots {
     /// Checks that the log continues from the snapshot, and purges it before Ratis opens it and
     /// needs space for a new segment.
     public void joinLog() throws IOException {
-        Segments segments = Segments.in(log);
+        Segments segments = Segments.in(log).deleteOvertaken(durableIndex);
         segments.requireFrom(durableIndex);
         long covered = segments.purgeIndex(durableIndex, keepBytes());
         assert covered <= durableIndex
