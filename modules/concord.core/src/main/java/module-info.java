@@ -21,7 +21,7 @@ module concord.core {
     exports concord.core;
     exports concord.core.audit;
     exports concord.core.auth;
-    exports concord.core.face to
+    exports concord.core.facade to
             concord.client,
             concord.etcd,
             concord.raft,

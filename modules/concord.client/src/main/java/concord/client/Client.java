@@ -9,7 +9,7 @@ import concord.core.Store;
 import concord.core.auth.Access;
 import concord.core.auth.AccessRoles;
 import concord.core.auth.Tokens;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.Context;
 import concord.core.value.SecretText;
 import concord.proto.Members;
@@ -61,7 +61,7 @@ public final class Client implements AutoCloseable {
                         traces);
         remote = new Remote(new Calls(channels), new Context(Optional.empty(), builder.timeout));
         access =
-                new AccessFace(
+                new AccessFacade(
                         new RemoteHandler(remote.calls(), new OrderedExecutor(traces), names()),
                         remote.context(),
                         Optional::empty);

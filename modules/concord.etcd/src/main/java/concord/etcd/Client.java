@@ -7,7 +7,7 @@ import concord.core.CountedRange;
 import concord.core.Range;
 import concord.core.Txn;
 import concord.core.TxnResult;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.Context;
 import concord.core.request.LeaseRequest;
 import concord.core.request.ProtocolRequest;
@@ -39,7 +39,7 @@ final class Client {
     private final Node node;
     private final Logins logins;
     private final boolean requiresLeader;
-    private @Nullable AccessFace access;
+    private @Nullable AccessFacade access;
     private long leaderSeenNanos = System.nanoTime();
 
     Client(Call call, Node node, Logins logins) {
@@ -61,10 +61,10 @@ final class Client {
     }
 
     /// The member as this caller may use it.
-    AccessFace access() {
+    AccessFacade access() {
         // A stream that was opened anonymously must notice that authentication was turned on.
         if (access == null || access.token().isEmpty()) {
-            access = (AccessFace) logins.admit(call);
+            access = (AccessFacade) logins.admit(call);
         }
         return access;
     }
@@ -98,27 +98,27 @@ final class Client {
     /// Reads or renews a lease, for which `etcd.anonymous-calls` makes its id credential enough.
     <R> R askOpenly(LeaseRequest<R> request) {
         return logins.allowsAnonymous()
-                ? ask(() -> (AccessFace) logins.admitOpenly(call), request, Consistency.STRONG)
+                ? ask(() -> (AccessFacade) logins.admitOpenly(call), request, Consistency.STRONG)
                 : ask(request);
     }
 
-    private <R> R ask(Supplier<AccessFace> admission, Request<R> request, Consistency level) {
-        AccessFace face = admission.get();
+    private <R> R ask(Supplier<AccessFacade> admission, Request<R> request, Consistency level) {
+        AccessFacade facade = admission.get();
         try {
-            return ask(face, request, level);
+            return ask(facade, request, level);
         } catch (ConcordException.Unauthorized e) {
             // While catching up for the request, this member has applied `auth enable`.
-            if (face.token().isEmpty()) {
+            if (facade.token().isEmpty()) {
                 return ask(admission.get(), request, level);
             }
             throw e;
         }
     }
 
-    private <R> R ask(AccessFace face, Request<R> request, Consistency level) {
-        Duration limit = face.context().timeout();
+    private <R> R ask(AccessFacade facade, Request<R> request, Consistency level) {
+        Duration limit = facade.context().timeout();
         Duration timeout = call.remaining().filter(it -> it.compareTo(limit) < 0).orElse(limit);
-        return face.handler().handle(request, new Context(Optional.of(level), timeout));
+        return facade.handler().handle(request, new Context(Optional.of(level), timeout));
     }
 
     /// Reads all of a range, up to its limit.

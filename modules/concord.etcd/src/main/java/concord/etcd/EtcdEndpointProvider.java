@@ -4,9 +4,10 @@ import concord.core.Concord;
 import concord.core.Setting;
 import concord.core.Settings;
 import concord.core.auth.Access;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.ProtocolRequest;
 import concord.core.spi.EndpointProvider;
+import concord.raft.peer.Endpoint;
 import concord.web.EtcdProvider;
 import java.util.List;
 
@@ -35,9 +36,9 @@ public final class EtcdEndpointProvider implements EndpointProvider, EtcdProvide
 
     @Override
     public List<Account> users(Access caller) {
-        AccessFace face = (AccessFace) caller;
+        AccessFacade facade = (AccessFacade) caller;
         var read = new ProtocolRequest.GetAttribute(Accounts.ATTRIBUTE);
-        var accounts = new Accounts.Table(face.handler().handle(read, face.context()));
+        var accounts = new Accounts.Table(facade.handler().handle(read, facade.context()));
         return accounts.stored.getUsersMap().keySet().stream()
                 .sorted()
                 .map(name -> new Account(name, accounts.storedUser(name).getRolesList()))

@@ -4,7 +4,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Status;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.Attribute;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
@@ -29,7 +29,7 @@ final class Node {
     private record Sample(Status status, long id, long takenNanos) {}
 
     private final Concord concord;
-    private final AccessFace access;
+    private final AccessFacade access;
     private final String cluster;
     private final long clusterId;
     private final String name;
@@ -38,7 +38,7 @@ final class Node {
 
     Node(Concord concord) {
         this.concord = concord;
-        this.access = (AccessFace) concord.access();
+        this.access = (AccessFacade) concord.access();
         this.cluster = concord.cluster().identity().id();
         this.clusterId = number(cluster);
         this.name = concord.status().node();

@@ -7,6 +7,12 @@ import concord.core.Quorum;
 import concord.core.Settings;
 import concord.core.request.Seat;
 import concord.core.spi.Surroundings;
+import concord.raft.autopilot.Autopilot;
+import concord.raft.autopilot.Decisions;
+import concord.raft.autopilot.JoinRequester;
+import concord.raft.bootstrap.Formation;
+import concord.raft.bootstrap.Participant;
+import concord.raft.bootstrap.Waiting;
 import concord.raft.commit.Router;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.RaftSettings;
@@ -16,25 +22,23 @@ import concord.raft.disk.GroupFiles;
 import concord.raft.disk.LogProgress;
 import concord.raft.disk.PartialLog;
 import concord.raft.disk.StoredMembership;
-import concord.raft.form.ClusterId;
-import concord.raft.form.Consent;
-import concord.raft.form.Formation;
-import concord.raft.form.Introduction;
-import concord.raft.form.Waiting;
-import concord.raft.health.Fitness;
+import concord.raft.health.HealthReport;
 import concord.raft.health.Progress;
 import concord.raft.health.Watchdog;
 import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterMaintenance;
 import concord.raft.members.ClusterView;
 import concord.raft.members.LeadershipTransfer;
-import concord.raft.members.Membership;
+import concord.raft.members.MemberChanges;
+import concord.raft.members.MemberView;
 import concord.raft.members.RaftCluster;
 import concord.raft.members.Reception;
 import concord.raft.members.Removal;
 import concord.raft.members.RemovalDetector;
 import concord.raft.members.RemovalEvidence;
 import concord.raft.members.StalledLeader;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
 import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
 import concord.raft.net.GrpcTransport;
@@ -43,12 +47,9 @@ import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
-import concord.raft.pilot.Autopilot;
-import concord.raft.pilot.Decisions;
-import concord.raft.pilot.Enrolment;
 import concord.raft.read.ReadBarrier;
-import concord.raft.recovery.Reunion;
-import concord.raft.server.Lineup;
+import concord.raft.recovery.RestoreBootstrap;
+import concord.raft.server.Membership;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.server.Transport;
@@ -86,9 +87,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final AppendReceiver receiver = new AppendReceiver();
     private final SerializingInterceptor serializing = new SerializingInterceptor();
     private final String process = UUID.randomUUID().toString();
-    private final Consent consent;
+    private final Participant participant;
     private final Formation formation;
-    private final Reunion reunion;
+    private final RestoreBootstrap restore;
     private final Optional<ClusterId> known;
     private final RaftMember raft;
     private final LeadershipTransfer leadershipTransfer;
@@ -104,9 +105,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
     private final Decisions decisions = new Decisions();
     private volatile @Nullable Opening opening;
     private volatile @Nullable Autopilot autopilot;
-    private volatile @Nullable Enrolment enrolment;
+    private volatile @Nullable JoinRequester enrolment;
     private volatile @Nullable Reception reception;
-    private volatile Roster roster = Roster.of("", null, addresses);
+    private volatile MemberView members = MemberView.of("", null, addresses);
     private volatile @Nullable ClusterId id;
     private volatile String idText = "";
     private volatile @Nullable RaftCluster cluster;
@@ -146,16 +147,17 @@ final class ClusterMode extends RatisMode implements ClusterView {
         var rules =
                 new Formation.Rules(
                         name, expected, network.isStatic() && !hasAutopilot, hasAutopilot);
-        this.consent = new Consent(self, rules, links, directory);
-        this.reunion = new Reunion(self, directory, links);
+        this.participant = new Participant(self, rules, links, directory);
+        this.restore = new RestoreBootstrap(self, directory, links);
         this.removal = new Removal(self.id());
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
-                    .prepare(consent.founders(known.get().toString()));
+                    .prepare(participant.founders(known.get().toString()));
         }
         var service =
                 new PeerService(
-                        new PeerRequestHandler(this, self.id(), name, consent, followers, member));
+                        new PeerRequestHandler(
+                                this, self.id(), name, participant, followers, member));
         var parts =
                 new GrpcTransport.Parts(
                         links, addresses, followers, receiver, serializing, this::dismissed);
@@ -170,7 +172,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
             discovery.close();
             throw e;
         }
-        this.formation = new Formation(self, rules, waiting, discovery, links, consent);
+        this.formation = new Formation(self, rules, waiting, discovery, links, participant);
         this.router = new Router(raft::submit, member.committer(), links, this, member.common());
         this.barrier =
                 new ReadBarrier(
@@ -229,7 +231,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
                     StoredMembership.members(directory.group(known.get()));
             stored.ifPresent(this::noteApplied);
             identify(known.get());
-            stored.map(Lineup::of).ifPresent(announcer::requireOnlyProcess);
+            stored.map(Membership::of).ifPresent(announcer::requireOnlyProcess);
         }
         try {
             raft.start();
@@ -238,8 +240,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
         }
         if (known.isPresent()) {
             enter(
-                    reunion.await(known.get(), discovery, waiting),
-                    consent.founders(known.get().toString()));
+                    restore.await(known.get(), discovery, waiting),
+                    participant.founders(known.get().toString()));
             return;
         }
         Formation.Outcome outcome = formation.await();
@@ -262,8 +264,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
         assert directory.cluster().equals(Optional.of(joined))
                 : "a member votes only in a cluster whose id it has on disk (dissertation, §3.8)";
         raft.join(joined, members, member.observer()::logSynced);
-        Membership membership =
-                new Membership(
+        MemberChanges membership =
+                new MemberChanges(
                         self.id(),
                         name,
                         joined,
@@ -279,7 +281,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
             Autopilot pilot =
                     new Autopilot(settings, this, membership, leadershipTransfer, maintenance);
             Duration silence = RatisConfiguration.electionTimeoutMax(settings);
-            enrolment = new Enrolment(self, name, this, pilot, links, discovery, silence);
+            enrolment = new JoinRequester(self, name, this, pilot, links, discovery, silence);
             autopilot = pilot;
         }
         var desk =
@@ -301,7 +303,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     CompletableFuture<Void> learnTime() {
-        assert !consent.precedesJoin(raft.configuration().orElseThrow().getLogEntryIndex())
+        assert !participant.precedesJoin(raft.configuration().orElseThrow().getLogEntryIndex())
                 : "a leader has every committed entry (Raft paper, §5.4.1)";
         return maintenance.learnTime();
     }
@@ -310,7 +312,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     public void awaitReady(Supplier<@Nullable String> stopped) {
         Opening opening = new Opening(self, this, barrier, maintenance, announcer);
         this.opening = opening;
-        boolean isJoining = hasAutopilot && consent.founders(idText).isEmpty() && !isMember();
+        boolean isJoining = hasAutopilot && participant.founders(idText).isEmpty() && !isMember();
         boolean isServed =
                 isJoining
                         ? opening.awaitAdmission(name, waiting, this::refusal, stopped)
@@ -322,7 +324,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     private Optional<String> refusal() {
-        return Optional.ofNullable(enrolment).flatMap(Enrolment::refusal);
+        return Optional.ofNullable(enrolment).flatMap(JoinRequester::refusal);
     }
 
     /// Collects the missing reports, so that the first write can already use the newest format.
@@ -341,7 +343,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         Optional.ofNullable(opening).ifPresent(Opening::tick);
         Optional.ofNullable(reception).ifPresent(Reception::tick);
         autopilot().ifPresent(Autopilot::tick);
-        Optional.ofNullable(enrolment).ifPresent(Enrolment::tick);
+        Optional.ofNullable(enrolment).ifPresent(JoinRequester::tick);
     }
 
     /// The leader may have made this member a voter and failed before it could tell it. A log that
@@ -350,7 +352,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
         if (!receiver.isFollowing()
                 && raft.configuration()
                         .map(RaftConfiguration::getLogEntryIndex)
-                        .filter(it -> consent.followsJoin(Math.min(it, raft.syncedIndex())))
+                        .filter(it -> participant.followsJoin(Math.min(it, raft.syncedIndex())))
                         .isPresent()) {
             raft.activate();
         }
@@ -360,7 +362,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     public void watchProgress() {
         long committed = committedIndex();
         long atLeader =
-                otherLeader().map(it -> maintenance.fitness(it.id()).committed()).orElse(committed);
+                otherLeader().map(it -> maintenance.health(it.id()).committed()).orElse(committed);
         long applied = member.logMachine().getLastAppliedTermIndex().getIndex();
         member.watchdog()
                 .tick(
@@ -378,9 +380,9 @@ final class ClusterMode extends RatisMode implements ClusterView {
         stalledLeader.tick();
     }
 
-    private Fitness fitness() {
+    private HealthReport health() {
         Watchdog watchdog = member.watchdog();
-        return new Fitness(
+        return new HealthReport(
                 process,
                 Optional.ofNullable(opening).filter(Opening::canServe).isEmpty(),
                 watchdog.problem()
@@ -396,20 +398,20 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     /// Adds what depends on this member's settings and its leader.
-    Introduction described(Introduction plain) {
-        Introduction own = plain.with(member.common().own(), fitness());
+    Handshake described(Handshake plain) {
+        Handshake own = plain.with(member.common().own(), health());
         return hasAutopilot ? own.withAutopilot(noLeaderReason().orElse("")) : own;
     }
 
     @Override
     public boolean isMember() {
-        return roster().names().contains(self.id());
+        return members().names().contains(self.id());
     }
 
     /// Updates the member set, unless this member is still joining and not in the configuration.
     private void noteMembers() {
         if (isMember()) {
-            member.common().members(roster().names());
+            member.common().members(members().names());
         }
     }
 
@@ -425,16 +427,16 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public List<ReadBarrier.Electorate> electorates() {
-        return roster().electorates();
+        return members().electorates();
     }
 
     /// Every read needs these lists, so they are kept until the members or their addresses change.
-    private Roster roster() {
+    private MemberView members() {
         RaftConfiguration configuration = raft.configuration().orElse(null);
-        Roster now = roster;
+        MemberView now = members;
         if (!now.isOf(configuration, addresses)) {
-            now = Roster.of(self.id(), configuration, addresses);
-            roster = now;
+            now = MemberView.of(self.id(), configuration, addresses);
+            members = now;
         }
         return now;
     }
@@ -489,7 +491,8 @@ final class ClusterMode extends RatisMode implements ClusterView {
     @Override
     public Optional<Quorum> quorum() {
         return Optional.of(
-                roster().quorum(
+                members()
+                        .quorum(
                                 each ->
                                         each.equals(self.id())
                                                 ? member.watchdog().isStalled()
@@ -508,11 +511,11 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public Optional<Peer> heardLeader() {
-        return raft.leader().map(roster().byName()::get);
+        return raft.leader().map(members().byName()::get);
     }
 
-    Reunion reunion() {
-        return reunion;
+    RestoreBootstrap restore() {
+        return restore;
     }
 
     AddressAnnouncer announcer() {
@@ -521,12 +524,12 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public List<Peer> others() {
-        return roster().others();
+        return members().others();
     }
 
     @Override
     public List<Peer> otherVoters() {
-        return roster().voters().stream()
+        return members().voters().stream()
                 .flatMap(half -> half.others().stream())
                 .distinct()
                 .toList();
@@ -534,7 +537,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public List<Seat> seats() {
-        List<Seat> known = roster().seats();
+        List<Seat> known = members().seats();
         return known.isEmpty() ? List.of(Seat.alone(self.id())) : known;
     }
 
@@ -551,27 +554,28 @@ final class ClusterMode extends RatisMode implements ClusterView {
     public void membersChanged(RaftConfiguration configuration) {
         noteApplied(configuration);
         try {
-            reunion.membersChanged(configuration);
+            restore.membersChanged(configuration);
         } catch (IOException e) {
             member.logMachine().notifyLogFailed(e, null);
         }
         long index = configuration.getLogEntryIndex();
         decisions.applied(
-                Lineup.of(configuration), !isReplayed(index) && !consent.precedesJoin(index));
+                Membership.of(configuration),
+                !isReplayed(index) && !participant.precedesJoin(index));
         if (hasAutopilot && raft.configuration().isPresent()) {
-            forgetDeparted(Lineup.names(Lineup.everyone(configuration)));
+            forgetDeparted(Membership.names(Membership.everyone(configuration)));
         }
         super.membersChanged(configuration);
     }
 
     private void forgetDeparted(List<String> applied) {
         links.retain(others().stream().map(Peer::address).toList());
-        addresses.retain(other -> applied.contains(other) || roster().names().contains(other));
+        addresses.retain(other -> applied.contains(other) || members().names().contains(other));
     }
 
     /// A rebuilt member must not take its predecessor's removal for its own.
     private void noteApplied(RaftConfiguration configuration) {
-        if (!consent.precedesJoin(configuration.getLogEntryIndex())) {
+        if (!participant.precedesJoin(configuration.getLogEntryIndex())) {
             removal.applied(configuration);
         }
     }
@@ -585,7 +589,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     /// leader has to detect its removal itself. With the autopilot, only the leader can tell a
     /// removed member from one that may return.
     private Optional<Throwable> removalOrFailure() {
-        Enrolment own = enrolment;
+        JoinRequester own = enrolment;
         if (own != null) {
             return own.isRemoved() ? Optional.of(removal.failure(name)) : raft.failure();
         }
@@ -615,7 +619,7 @@ final class ClusterMode extends RatisMode implements ClusterView {
     }
 
     @Override
-    public boolean heard(Peer from, Introduction told) {
+    public boolean heard(Peer from, Handshake told) {
         String ours = String.valueOf(id);
         boolean isExpected = told.node().equals(from.id());
         boolean isMember = isExpected && told.cluster().equals(ours);
@@ -640,16 +644,16 @@ final class ClusterMode extends RatisMode implements ClusterView {
 
     @Override
     public void leave() {
-        Enrolment own = enrolment;
+        JoinRequester own = enrolment;
         if (own != null && settings.get(ClusterSettings.LEAVE_ON_STOP)) {
             // A voter waits for the majority to return, which may need its disk.
-            own.leave(() -> !isMember() || (!roster().votes() && lostMajority().isPresent()));
+            own.leave(() -> !isMember() || (!members().votes() && lostMajority().isPresent()));
         }
     }
 
     @Override
     void end() {
-        consent.close();
+        participant.close();
         router.close();
         maintenance.close();
         barrier.close();

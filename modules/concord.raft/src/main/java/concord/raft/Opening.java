@@ -2,13 +2,13 @@ package concord.raft;
 
 import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.raft.form.Waiting;
+import concord.raft.bootstrap.Waiting;
 import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterMaintenance;
 import concord.raft.members.ClusterView;
 import concord.raft.peer.Peer;
 import concord.raft.read.ReadBarrier;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -118,7 +118,7 @@ final class Opening {
     private boolean awaitsVote() {
         return view.raft()
                 .configuration()
-                .filter(it -> Lineup.of(it).awaitsVote(self.id()))
+                .filter(it -> Membership.of(it).awaitsVote(self.id()))
                 .isPresent();
     }
 

@@ -2,23 +2,23 @@ package concord.raft;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.Consistency;
+import concord.raft.autopilot.JoinRequester;
+import concord.raft.bootstrap.Participant;
 import concord.raft.commit.LogEntry;
 import concord.raft.disk.RepairAdvice;
-import concord.raft.form.ClusterId;
-import concord.raft.form.Consent;
-import concord.raft.form.Introduction;
-import concord.raft.form.Json;
 import concord.raft.members.Divergence;
 import concord.raft.members.RaftCluster;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
+import concord.raft.message.Json;
 import concord.raft.net.Followers;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.Request;
-import concord.raft.pilot.Enrolment;
 import concord.raft.read.ReadBarrier;
-import concord.raft.recovery.Reunion;
-import concord.raft.server.Lineup;
+import concord.raft.recovery.RestoreBootstrap;
+import concord.raft.server.Membership;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,14 +30,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Handles requests from other members. Callers outside the cluster can only ask for an
-/// introduction or take part in formation.
+/// Handles requests from other members. Callers outside the cluster can only ask for an handshake
+/// or take part in formation.
 final class PeerRequestHandler implements PeerService.Handler {
 
     private final ClusterMode mode;
     private final String node;
     private final String cluster;
-    private final Consent consent;
+    private final Participant participant;
     private final Followers followers;
     private final RaftMode.Components member;
 
@@ -46,13 +46,13 @@ final class PeerRequestHandler implements PeerService.Handler {
             ClusterMode mode,
             String node,
             String cluster,
-            Consent consent,
+            Participant participant,
             Followers followers,
             RaftMode.Components member) {
         this.mode = mode;
         this.node = node;
         this.cluster = cluster;
-        this.consent = consent;
+        this.participant = participant;
         this.followers = followers;
         this.member = member;
     }
@@ -71,7 +71,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                                     + request.cluster()));
         }
         return switch (call) {
-            case HELLO -> done(mode.described(introduction()).encoded());
+            case HELLO -> done(mode.described(handshake()).encoded());
             case FORM -> form(request);
             case TERM -> term(request);
             case CLOCK -> clock();
@@ -93,18 +93,18 @@ final class PeerRequestHandler implements PeerService.Handler {
         };
     }
 
-    /// The introduction of this member.
-    private Introduction introduction() {
+    /// The handshake of this member.
+    private Handshake handshake() {
         Optional<ClusterId> own = mode.id();
         if (own.isEmpty()) {
-            return consent.introduction();
+            return participant.handshake();
         }
         Optional<RaftConfiguration> now = mode.raft().configuration();
         List<Peer> members =
-                now.map(Lineup::everyone).orElse(List.of()).stream()
+                now.map(Membership::everyone).orElse(List.of()).stream()
                         .flatMap(peer -> Peer.of(peer).stream())
                         .toList();
-        return new Introduction(
+        return new Handshake(
                 node,
                 cluster,
                 own.get().toString(),
@@ -112,7 +112,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                 members,
                 now.map(RaftConfiguration::getLogEntryIndex)
                         .filter(index -> index <= mode.committedIndex())
-                        .orElse(Introduction.NOWHERE));
+                        .orElse(Handshake.NOWHERE));
     }
 
     private boolean isOfThisCluster(Request request) {
@@ -157,7 +157,7 @@ final class PeerRequestHandler implements PeerService.Handler {
 
     private CompletionStage<byte[]> form(Request request) {
         JsonNode step = Json.read(request.content());
-        boolean isReunion = step.path("do").asText().equals(Reunion.STEP);
+        boolean isReunion = step.path("do").asText().equals(RestoreBootstrap.STEP);
         Optional<ClusterId> own = mode.id();
         if (own.isPresent() && !isReunion) {
             return step.path("cluster").asText().equals(own.get().toString())
@@ -167,7 +167,9 @@ final class PeerRequestHandler implements PeerService.Handler {
         }
         try {
             return done(
-                    isReunion ? mode.reunion().answer(step) : consent.answer(request.from(), step));
+                    isReunion
+                            ? mode.restore().answer(step)
+                            : participant.answer(request.from(), step));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -208,7 +210,8 @@ final class PeerRequestHandler implements PeerService.Handler {
                                         () -> new IllegalStateException(node + " is starting"));
                 answer.complete(
                         mode.autopilot()
-                                .filter(it -> request.path("do").asText().equals(Enrolment.REQUEST))
+                                .filter(it ->
+                                        request.path("do").asText().equals(JoinRequester.REQUEST))
                                 .map(it -> it.answer(from, request))
                                 .orElseGet(() -> cluster.answer(request)));
             } catch (RuntimeException e) {

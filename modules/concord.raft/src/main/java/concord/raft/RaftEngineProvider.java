@@ -19,7 +19,7 @@ import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
 import concord.raft.disk.RestoredDirectory;
-import concord.raft.form.Capabilities;
+import concord.raft.message.Capabilities;
 import concord.raft.peer.MemberList;
 import concord.raft.recovery.ClusterRecovery;
 import java.io.IOException;

@@ -17,14 +17,14 @@ import concord.raft.disk.PartialLog;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
-import concord.raft.form.ClusterId;
 import concord.raft.health.Progress;
 import concord.raft.health.Watchdog;
 import concord.raft.members.SoloCluster;
+import concord.raft.message.ClusterId;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.solo.SoloWriter;
 import java.io.IOException;
@@ -166,7 +166,7 @@ final class SoloMode implements RaftMode {
                             + RepairAdvice.REBUILD);
         }
         requireNone(
-                Lineup.names(Lineup.everyone(stored.get())).stream()
+                Membership.names(Membership.everyone(stored.get())).stream()
                         .filter(peer -> !peer.equals(self.id()))
                         .toList());
         return stored.get();

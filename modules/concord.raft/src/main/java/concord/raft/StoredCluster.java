@@ -6,11 +6,11 @@ import concord.core.request.Seat;
 import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.StoredMembership;
-import concord.raft.form.Agreement;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class StoredCluster {
         List<Seat> seats =
                 cluster.map(directory::group)
                         .flatMap(StoredMembership::members)
-                        .map(it -> Lineup.of(it).seats())
+                        .map(it -> Membership.of(it).seats())
                         .orElse(List.of());
         String node = given.get(Settings.NODE_ID);
         if (seats.size() > 1) {
@@ -71,6 +71,6 @@ final class StoredCluster {
     static void found(Settings networked, DataDirectory directory) throws IOException {
         Peer self = NetworkSettings.of(networked).self();
         String cluster = directory.cluster().orElseThrow().toString();
-        directory.keepFormation(new Agreement(cluster, self.id(), List.of(self)).text());
+        directory.keepFormation(new ClusterProposal(cluster, self.id(), List.of(self)).text());
     }
 }

@@ -3,6 +3,7 @@ package concord.raft;
 import java.util.List;
 import java.util.ResourceBundle;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
 /// A logger that records its lines as `LEVEL message`.

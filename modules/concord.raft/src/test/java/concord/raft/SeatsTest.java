@@ -16,7 +16,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
 import concord.core.request.Seat;
@@ -82,7 +82,7 @@ class SeatsTest {
     }
 
     private static <R> R ask(Concord member, Request<R> request) {
-        AccessFace access = (AccessFace) member.access();
+        AccessFacade access = (AccessFacade) member.access();
         return access.handler().handle(request, access.context().reading(Consistency.EVENTUAL));
     }
 

@@ -12,8 +12,8 @@ import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
 import concord.raft.disk.DataDirectory;
-import concord.raft.form.Agreement;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.testkit.TestCluster;
@@ -76,21 +76,21 @@ class StartedAloneTest {
     @Test
     void aMemberThatHasFormedAClusterIsRefusedBeforeItHasBegun() throws IOException {
         ClusterId id = ClusterId.random();
-        leave(id, new Agreement(id.toString(), "n1", List.of(N1, N2, N3)), true);
+        leave(id, new ClusterProposal(id.toString(), "n1", List.of(N1, N2, N3)), true);
         assertRefused("n2, n3", settings());
     }
 
     @Test
     void aMemberThatHasAgreedToFormAClusterIsRefused() throws IOException {
         ClusterId id = ClusterId.random();
-        leave(id, new Agreement(id.toString(), "n1", List.of(N1, N2, N3)), false);
+        leave(id, new ClusterProposal(id.toString(), "n1", List.of(N1, N2, N3)), false);
         assertRefused("n2, n3", settings());
     }
 
     @Test
     void aMemberThatWasAddedIsRefusedBeforeItHasHeardAnything() throws IOException {
         ClusterId id = ClusterId.random();
-        leave(id, new Agreement(id.toString(), "n2", List.of()), true);
+        leave(id, new ClusterProposal(id.toString(), "n2", List.of()), true);
         assertRefused("n2", settings());
     }
 
@@ -99,14 +99,14 @@ class StartedAloneTest {
     void anAgreementOnAnotherClusterDoesNotCount() throws IOException {
         leave(
                 ClusterId.random(),
-                new Agreement(ClusterId.random().toString(), "n1", List.of(N1, N2, N3)),
+                new ClusterProposal(ClusterId.random().toString(), "n1", List.of(N1, N2, N3)),
                 true);
         try (Concord alone = Concord.open(settings())) {
             assertEquals(1, alone.store().put("key", Value.of(1)).revision());
         }
     }
 
-    private void leave(ClusterId id, Agreement agreed, boolean hasJoined) throws IOException {
+    private void leave(ClusterId id, ClusterProposal agreed, boolean hasJoined) throws IOException {
         try (DataDirectory data = DataDirectory.open(directory, "n1", "test")) {
             data.keepFormation(agreed.text());
             if (hasJoined) {

@@ -10,7 +10,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.Value;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.Attribute;
 import concord.core.request.ProtocolRequest;
 import concord.core.spi.Subject;
@@ -52,7 +52,7 @@ class SurvivorTest {
     @Test
     void entriesThatChangeTheRightsAreNotHandedOut() throws IOException {
         try (TestCluster cluster = TestCluster.of(2).start(directory)) {
-            var leader = (AccessFace) cluster.awaitLeader().access();
+            var leader = (AccessFacade) cluster.awaitLeader().access();
             var login =
                     new ProtocolRequest.SetAttribute(
                             "users", Attribute.UNSET.next(new byte[1], true), null, Subject.NONE);

@@ -5,9 +5,9 @@ import concord.core.Condition;
 import concord.core.Outcome;
 import concord.core.Predicate;
 import concord.core.Value;
+import concord.core.query.CostBudget;
 import concord.core.query.Matcher;
 import concord.core.query.PredicateSize;
-import concord.core.query.Work;
 import concord.core.value.StoredValue;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +20,8 @@ final class ConditionEvaluator {
     /// Whether a write of a key may take effect.
     ///
     /// @param alive the key's version, null when it is absent or expired
-    static Outcome judge(Condition condition, @Nullable Version alive, Work work) {
-        if (condition instanceof Condition.Always || holds(condition, alive, work)) {
+    static Outcome judge(Condition condition, @Nullable Version alive, CostBudget budget) {
+        if (condition instanceof Condition.Always || holds(condition, alive, budget)) {
             // A compare treats an absent key as 0, but a conditional write requires the key.
             return alive == null && condition instanceof Condition.Numbered
                     ? Outcome.NOT_FOUND
@@ -33,19 +33,20 @@ final class ConditionEvaluator {
     /// Whether a compare of a transaction holds.
     ///
     /// @param alive the key's version, null when it is absent or expired
-    static boolean holds(Condition condition, @Nullable Version alive, Work work) {
-        work.spend(alive == null ? 0 : cost(condition, alive.valueLength()));
+    static boolean holds(Condition condition, @Nullable Version alive, CostBudget budget) {
+        budget.spend(alive == null ? 0 : cost(condition, alive.valueLength()));
         return holds(condition, alive);
     }
 
     private static long cost(Condition condition, int valueBytes) {
         return switch (condition) {
-            case Condition.Always always -> Work.KEY_UNITS;
-            case Condition.Exists exists -> Work.KEY_UNITS;
-            case Condition.Numbered numbered -> Work.KEY_UNITS;
+            case Condition.Always always -> CostBudget.KEY_UNITS;
+            case Condition.Exists exists -> CostBudget.KEY_UNITS;
+            case Condition.Numbered numbered -> CostBudget.KEY_UNITS;
             case Condition.Valued(var comparison, Value operand) ->
-                    (long) Work.KEY_UNITS + valueBytes + operand.length();
-            case Condition.Bytewise bytewise -> Work.KEY_UNITS + valueBytes / 2L; // to inflate it
+                    (long) CostBudget.KEY_UNITS + valueBytes + operand.length();
+            case Condition.Bytewise bytewise ->
+                    CostBudget.KEY_UNITS + valueBytes / 2L; // to inflate it
             case Condition.UpTo(var end, Condition each) -> cost(each, valueBytes);
             case Condition.Where(Predicate predicate) -> {
                 PredicateSize size = PredicateSize.of(predicate);

@@ -8,12 +8,12 @@ import concord.core.Predicate;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Value;
+import concord.core.query.CostBudget;
 import concord.core.query.KeyFilter;
 import concord.core.query.Matcher;
 import concord.core.query.PredicateSize;
 import concord.core.query.Sargable;
 import concord.core.query.Sargable.Span;
-import concord.core.query.Work;
 import concord.core.value.StoredValue;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -128,7 +128,7 @@ final class Finder {
     List<Chain> all(Query query) {
         KeyFilter keys = KeyFilter.of(query);
         Search search = new Search(query, keys);
-        search.candidates().forEachRemaining(chain -> state.work.spend(search.cost(chain)));
+        search.candidates().forEachRemaining(chain -> state.budget.spend(search.cost(chain)));
         return keys.withStack(() -> {
             List<Chain> found = new ArrayList<>();
             Lookahead.filtered(search.candidates(), search::matches).forEachRemaining(found::add);
@@ -139,11 +139,11 @@ final class Finder {
     /// The matches of a read, in order.
     private Iterator<Chain> matches(Query query) {
         Search search = new Search(query, filter(query));
-        Work work = state.readWork();
+        CostBudget budget = state.readBudget();
         return Lookahead.filtered(
                 search.candidates(),
                 chain -> {
-                    work.spend(search.cost(chain));
+                    budget.spend(search.cost(chain));
                     return search.matches(chain);
                 });
     }
@@ -183,7 +183,7 @@ final class Finder {
         }
 
         long cost(Chain candidate) {
-            return Work.KEY_UNITS
+            return CostBudget.KEY_UNITS
                     + keys.cost(candidate.key())
                     + size.cost(value(candidate).length());
         }

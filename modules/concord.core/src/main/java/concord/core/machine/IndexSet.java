@@ -3,10 +3,10 @@ package concord.core.machine;
 import concord.core.ConcordException;
 import concord.core.Index;
 import concord.core.Key;
+import concord.core.query.CostBudget;
 import concord.core.query.IndexedFields;
 import concord.core.query.IndexedValues;
 import concord.core.query.Pointer;
-import concord.core.query.Work;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.value.StoredKey;
@@ -88,7 +88,7 @@ final class IndexSet implements SnapshotSection {
                         .toList();
         rawFields = new IndexedFields(raw);
         anyRaw = !raw.isEmpty();
-        passes = fields.passes() + (anyRaw ? Work.RAW_PASSES : 0);
+        passes = fields.passes() + (anyRaw ? CostBudget.RAW_PASSES : 0);
         estimate =
                 all.length == 0
                         ? null

@@ -39,12 +39,12 @@ final class Interpreter {
     /// Applies a command, or refuses it if it exceeds its limit of work.
     Reply apply(Command command) {
         if (state.isBounded()) {
-            state.work.begin(state.entries.keys(), state.entries.bytes());
+            state.budget.begin(state.entries.keys(), state.entries.bytes());
         }
         try {
             return execute(command);
         } catch (ConcordException.InvalidRequest e) {
-            if (!state.work.isExceeded()) {
+            if (!state.budget.isExceeded()) {
                 throw e;
             }
             writer.rollback();

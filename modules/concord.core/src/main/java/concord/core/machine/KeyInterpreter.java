@@ -45,7 +45,7 @@ final class KeyInterpreter {
         }
         Reply reply = new Reply.ToWrite(mutate(mutation));
         if (mutation instanceof Touch) {
-            state.work.spend(writer.indexingCost());
+            state.budget.spend(writer.indexingCost());
             writer.commit(); // the value stays, so unique indexes need no check
             return reply;
         }
@@ -63,7 +63,7 @@ final class KeyInterpreter {
 
     /// Commits what was written, unless a unique index forbids it.
     Reply committed(Reply reply) {
-        state.work.spend(writer.indexingCost());
+        state.budget.spend(writer.indexingCost());
         String violation = writer.violation(state.isBounded());
         if (violation != null) {
             writer.rollback();
@@ -101,7 +101,7 @@ final class KeyInterpreter {
         Chain chain = state.entries.get(key);
         Version old = alive(chain);
         Optional<Entry> previous = shown(put.returnsPrevious(), key, old);
-        Outcome outcome = ConditionEvaluator.judge(put.condition(), old, state.work);
+        Outcome outcome = ConditionEvaluator.judge(put.condition(), old, state.budget);
         if (outcome != Outcome.DONE) {
             return new Written(outcome, state.progress.revision(), previous);
         }
@@ -149,7 +149,7 @@ final class KeyInterpreter {
         Chain chain = state.entries.get(delete.key());
         Version old = alive(chain);
         Optional<Entry> previous = shown(delete.returnsPrevious(), delete.key(), old);
-        Outcome outcome = ConditionEvaluator.judge(delete.condition(), old, state.work);
+        Outcome outcome = ConditionEvaluator.judge(delete.condition(), old, state.budget);
         if (chain == null || old == null) {
             return new Deleted(Outcome.NOT_FOUND, state.progress.revision(), previous);
         }

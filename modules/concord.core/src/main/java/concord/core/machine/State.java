@@ -2,7 +2,7 @@ package concord.core.machine;
 
 import concord.core.ConcordException;
 import concord.core.command.Codec;
-import concord.core.query.Work;
+import concord.core.query.CostBudget;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.spi.Machine;
@@ -18,7 +18,7 @@ final class State {
     int format = Machine.FIRST_FORMAT;
 
     /// The remaining work budget of the command in progress.
-    final Work work = Work.unlimited();
+    final CostBudget budget = CostBudget.unlimited();
 
     final Progress progress = new Progress();
     final IndexSet indexes = new IndexSet();
@@ -66,8 +66,8 @@ final class State {
     }
 
     /// The limit of a read; on any thread.
-    Work readWork() {
-        return Work.ofRead(entries.keys(), entries.bytes());
+    CostBudget readBudget() {
+        return CostBudget.ofRead(entries.keys(), entries.bytes());
     }
 
     /// Returns the sections in snapshot order.

@@ -199,7 +199,7 @@ public final class StoreMachine implements Machine {
     ///
     /// @throws ConcordException.ConditionFailed if a unique index cannot hold one of its values
     public long growth(Command command) {
-        return Growth.of(command, published.state);
+        return IndexSizeEstimator.of(command, published.state);
     }
 
     /// The counters; on any thread.

@@ -15,7 +15,7 @@ import concord.core.Result;
 import concord.core.Txn;
 import concord.core.command.Command;
 import concord.core.command.Reply;
-import concord.core.query.Work;
+import concord.core.query.CostBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class TxnInterpreter {
 
     private Reply transact(Txn txn) {
         endExpiredLeases(txn);
-        Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time(), state.work);
+        Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time(), state.budget);
         assert writer.pending() == 0 : "all compares precede all operations";
         List<Operation> steps = branch.steps();
         List<Chain> written = new ArrayList<>();
@@ -125,7 +125,7 @@ final class TxnInterpreter {
             case Range range -> scan(range).page(state.progress.revision(), room::take);
             case CountedRange(Range range) -> {
                 CountedPage page = scan(range).counted(writer.next(), room::take);
-                state.work.spend(Work.KEY_UNITS * page.count());
+                state.budget.spend(CostBudget.KEY_UNITS * page.count());
                 yield page;
             }
             case Txn txn ->
@@ -146,13 +146,13 @@ final class TxnInterpreter {
     private List<Chain> alive(Range range) {
         List<Chain> chains = new ArrayList<>();
         scan(range).chains().forEachRemaining(chains::add);
-        state.work.spend((long) Work.KEY_UNITS * chains.size());
+        state.budget.spend((long) CostBudget.KEY_UNITS * chains.size());
         return chains;
     }
 
     private Scan scan(Range range) {
         if (range.onlyKey().isEmpty()) {
-            state.work.spend(writer.pending()); // it may pass all keys that were just deleted
+            state.budget.spend(writer.pending()); // it may pass all keys that were just deleted
         }
         long revision = range.revision().orElse(LATEST);
         long time =

@@ -13,7 +13,7 @@ import concord.core.Result;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
-import concord.core.query.Work;
+import concord.core.query.CostBudget;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -55,15 +55,15 @@ public final class View implements AutoCloseable {
 
     /// Evaluates a transaction that has only counted ranges, at any level.
     public TxnResult inspect(Txn txn) {
-        Work work = state.readWork();
-        Branch branch = Branch.of(txn, state.entries, revision, time, work);
+        CostBudget budget = state.readBudget();
+        Branch branch = Branch.of(txn, state.entries, revision, time, budget);
         List<Operation> steps = branch.steps();
         List<Result> results = new ArrayList<>(steps.size());
         ResponseBudget room = new ResponseBudget();
         for (Operation step : steps) {
             // A single range is bounded by the store itself. Several could multiply it.
             CountedPage page = counted(((CountedRange) step).range());
-            work.spend(Work.KEY_UNITS * page.count());
+            budget.spend(CostBudget.KEY_UNITS * page.count());
             if (steps.size() > 1 && !page.entries().stream().allMatch(room::take)) {
                 throw ResponseBudget.refusal().exception();
             }

@@ -14,7 +14,7 @@ import concord.core.backup.BackupSchedule;
 import concord.core.backup.FirstRestore;
 import concord.core.backup.LocalBackups;
 import concord.core.command.Command;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.guard.Caller;
 import concord.core.guard.Gate;
 import concord.core.guard.LoginLimit;
@@ -191,7 +191,7 @@ public final class LocalMember implements AutoCloseable {
                         .seeing()
                         .<Handler>map(it -> new ObservingHandler(handler, it, arrival, token))
                         .orElse(handler);
-        return new AccessFace(observed, context, caller);
+        return new AccessFacade(observed, context, caller);
     }
 
     /// The member without restrictions, for the application that it runs in.

@@ -45,7 +45,7 @@ public final class KeyFilter {
         return pattern == null ? task.get() : pattern.withStack(task);
     }
 
-    /// The most [Work] that [#matches] takes for a key.
+    /// The most units of a [CostBudget] that [#matches] takes for a key.
     public long cost(Key key) {
         long length = key.length();
         return (contains == null ? 0 : length * Math.min(length, contains.length()) / 8)

@@ -96,7 +96,7 @@ public final class KeyPattern {
         return size <= SMALL;
     }
 
-    /// The most [Work] that a match takes.
+    /// The most units of a [CostBudget] that a match takes.
     long cost(Key key) {
         return size * key.length();
     }
@@ -104,7 +104,7 @@ public final class KeyPattern {
     /// Whether the key is text that contains a match.
     public boolean matches(Key key) {
         if (!isSmall()) {
-            Work.letOthersRun();
+            CostBudget.letOthersRun();
         }
         return key.text().filter(text -> pattern.matcher(text).find()).isPresent();
     }

@@ -19,10 +19,10 @@ public record PredicateSize(long tests, long bytes, boolean includesRaw) {
     /// About the JSON of a predicate without its field and operand.
     private static final int OWN_BYTES = 32;
 
-    /// The [Work] of a test in addition to reading the document.
+    /// The cost of a test in addition to reading the document.
     private static final int TEST_UNITS = 64;
 
-    /// The [Work] of finding that a raw value is not JSON, in addition to reading it.
+    /// The cost of finding that a raw value is not JSON, in addition to reading it.
     private static final int RAW_UNITS = 512;
 
     /// Refuses a request whose predicates and search strings have too many bytes.
@@ -71,9 +71,10 @@ public record PredicateSize(long tests, long bytes, boolean includesRaw) {
         return new PredicateSize(tests, bytes, false);
     }
 
-    /// The most [Work] that it takes for one document, once it is compiled.
+    /// The most units of a [CostBudget] that it takes for one document, once it is compiled.
     public long cost(int documentBytes) {
-        long validation = includesRaw ? RAW_UNITS + (long) Work.RAW_PASSES * documentBytes : 0;
+        long validation =
+                includesRaw ? RAW_UNITS + (long) CostBudget.RAW_PASSES * documentBytes : 0;
         return validation + tests * (TEST_UNITS + documentBytes);
     }
 }

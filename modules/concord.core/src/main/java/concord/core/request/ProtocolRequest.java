@@ -9,7 +9,7 @@ import concord.core.spi.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Requests of a module that serves another system's protocol. They have no face in the public API.
+/// Requests of a module that serves another system's protocol. They are not part of the public API.
 public sealed interface ProtocolRequest<R> extends Request<R> {
 
     /// Evaluates a read-only transaction on one view of the local state, without a log entry.

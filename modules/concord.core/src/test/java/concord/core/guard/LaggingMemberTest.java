@@ -22,7 +22,7 @@ import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.IssuedToken;
 import concord.core.auth.Permission;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Attribute;
 import concord.core.request.ProtocolRequest;
@@ -107,15 +107,15 @@ class LaggingMemberTest {
     }
 
     private void requireLogin(boolean required) {
-        AccessFace face = (AccessFace) leader;
+        AccessFacade facade = (AccessFacade) leader;
         Attribute next =
-                face.handler()
-                        .handle(new ProtocolRequest.GetAttribute("users"), face.context())
+                facade.handler()
+                        .handle(new ProtocolRequest.GetAttribute("users"), facade.context())
                         .next(new byte[0], required);
-        face.handler()
+        facade.handler()
                 .handle(
                         new ProtocolRequest.SetAttribute("users", next, null, Subject.NONE),
-                        face.context());
+                        facade.context());
     }
 
     private void assertRefused(String name, Consumer<Access> request, Access caller) {

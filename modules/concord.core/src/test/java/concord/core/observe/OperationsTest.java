@@ -23,7 +23,7 @@ import concord.core.Value;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
-import concord.core.face.StoreFace;
+import concord.core.facade.StoreFacade;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationCall;
@@ -64,7 +64,7 @@ class OperationsTest {
     @Test
     void nothingIsWrappedWithoutObservers() {
         try (Concord concord = open(_ -> {})) {
-            assertInstanceOf(LocalHandler.class, ((StoreFace) concord.store()).handler());
+            assertInstanceOf(LocalHandler.class, ((StoreFacade) concord.store()).handler());
         }
     }
 

@@ -19,7 +19,7 @@ import concord.core.Txn;
 import concord.core.Value;
 import concord.core.Written;
 import concord.core.backup.LocalBackups;
-import concord.core.face.StoreFace;
+import concord.core.facade.StoreFacade;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
 import concord.core.spi.Position;
@@ -66,7 +66,7 @@ class LocalStoreTest {
                         () -> {
                             throw new IllegalStateException("nobody asks for it");
                         });
-        return new StoreFace(handler, context);
+        return new StoreFacade(handler, context);
     }
 
     /// Each of its values may be there; all of it is more than the log carries.

@@ -1,6 +1,6 @@
 package concord.raft.commit;
 
-import concord.raft.form.CommonCapabilities;
+import concord.raft.bootstrap.CommonCapabilities;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Links;

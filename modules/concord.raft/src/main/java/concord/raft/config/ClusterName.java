@@ -4,10 +4,10 @@ import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
+import concord.raft.bootstrap.ProbeResults;
+import concord.raft.bootstrap.Waiting;
 import concord.raft.disk.DataDirectory;
-import concord.raft.form.Introduction;
-import concord.raft.form.Survey;
-import concord.raft.form.Waiting;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -49,15 +49,15 @@ public final class ClusterName {
         Waiting waiting = new Waiting(given.get(ClusterSettings.OPEN_TIMEOUT));
         try (Links links = NetworkSettings.of(given).links("", Surroundings.REAL)) {
             while (true) {
-                Survey survey = Survey.take(others, List.of(), links, CALL_LIMIT);
-                for (Introduction other : survey.answers().values()) {
+                ProbeResults results = ProbeResults.take(others, List.of(), links, CALL_LIMIT);
+                for (Handshake other : results.answers().values()) {
                     if (other.isMember()) {
                         return other.name();
                     }
                 }
                 waiting.say(
                         "This member may only join a cluster (cluster.join-only), and waits for one to answer. If it should have data, check data.dir. "
-                                + String.join("; ", survey.silent()));
+                                + String.join("; ", results.silent()));
                 waiting.requireTime();
                 Thread.sleep(PAUSE);
             }

@@ -4,9 +4,9 @@ import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.file.Sync;
 import concord.core.spi.ProcessLock;
-import concord.raft.form.Agreement;
-import concord.raft.form.ClusterId;
-import concord.raft.form.Formation;
+import concord.raft.bootstrap.Formation;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
 /// | `diverged` | empty; the member's state has differed from the majority's |
 /// | `raft/` | Ratis' log, metadata and snapshots |
-/// | `restored/`, `reunion` | see [RestoredDirectory] |
+/// | `restored/`, `restore` | see [RestoredDirectory] |
 /// | `repaired/` | copies of log segments from before their torn tail was truncated |
 /// | `recovering/`, `replaced/` | see [GroupReplacement] |
 public final class DataDirectory implements AutoCloseable, Formation.Disk {
@@ -212,8 +212,8 @@ public final class DataDirectory implements AutoCloseable, Formation.Disk {
     }
 
     @Override
-    public Optional<Agreement> formation() throws IOException {
-        return read(root.resolve("formation"), Agreement::read);
+    public Optional<ClusterProposal> formation() throws IOException {
+        return read(root.resolve("formation"), ClusterProposal::read);
     }
 
     @Override

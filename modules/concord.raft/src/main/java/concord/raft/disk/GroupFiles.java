@@ -2,8 +2,8 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import concord.core.file.Sync;
-import concord.raft.form.Agreement;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Peer;
 import java.io.File;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class GroupFiles {
                 directory
                         .formation()
                         .filter(it -> it.isAddedTo(cluster.toString()))
-                        .map(Agreement::term)
+                        .map(ClusterProposal::term)
                         .orElse(0L);
         StoredMembership.keep(group, founders, term);
         Sync.force(group);

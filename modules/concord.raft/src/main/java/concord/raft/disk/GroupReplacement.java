@@ -1,7 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.file.Sync;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

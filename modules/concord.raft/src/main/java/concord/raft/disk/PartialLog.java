@@ -1,8 +1,8 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
-import concord.raft.form.Agreement;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -18,7 +18,8 @@ import org.apache.ratis.server.RaftConfiguration;
 /// member that took that for itself would vote, or lead a second cluster with the same id.
 ///
 /// Ratis gives a new member its vote only after it has stored the configuration that it was invited
-/// into ([Agreement#joinedAt]). Until then no entry depends on it, so its log can be discarded.
+/// into ([ClusterProposal#joinedAt]). Until then no entry depends on it, so its log can be
+/// discarded.
 public final class PartialLog {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
@@ -45,11 +46,11 @@ public final class PartialLog {
     /// @throws ConcordException.OpenFailed if an earlier release added the member. It may have led
     ///   since then, and hold the only copy of some writes.
     public void discard() throws IOException {
-        Optional<Agreement> added = unfinishedJoin();
+        Optional<ClusterProposal> added = unfinishedJoin();
         if (added.isEmpty()) {
             return;
         }
-        if (added.get().joinedAt() == Agreement.UNKNOWN) {
+        if (added.get().joinedAt() == ClusterProposal.UNKNOWN) {
             throw refusal();
         }
         new GroupReplacement(directory).drop(cluster);
@@ -70,8 +71,8 @@ public final class PartialLog {
         }
     }
 
-    private Optional<Agreement> unfinishedJoin() throws IOException {
-        Optional<Agreement> added =
+    private Optional<ClusterProposal> unfinishedJoin() throws IOException {
+        Optional<ClusterProposal> added =
                 directory.formation().filter(it -> it.isAddedTo(cluster.toString()));
         return added.isPresent() && namesPredecessor(added.get().joinedAt())
                 ? added
@@ -79,7 +80,7 @@ public final class PartialLog {
     }
 
     private boolean namesPredecessor(long joinedAt) throws IOException {
-        if (joinedAt == Agreement.UNKNOWN) {
+        if (joinedAt == ClusterProposal.UNKNOWN) {
             // The whole log of an added member has a configuration without it.
             if (!Segments.in(directory.segments(cluster)).isUnpurged()) {
                 return false;

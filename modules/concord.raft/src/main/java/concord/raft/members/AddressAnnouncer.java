@@ -3,17 +3,17 @@ package concord.raft.members;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.ConcordException;
+import concord.raft.bootstrap.ProbeResults;
 import concord.raft.discovery.Discovery;
-import concord.raft.form.ClusterId;
-import concord.raft.form.Introduction;
-import concord.raft.form.Json;
-import concord.raft.form.Survey;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
+import concord.raft.message.Json;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class AddressAnnouncer {
     private final Addresses addresses;
     private final Discovery discovery;
     private final Links links;
-    private final Duration silence;
+    private final Duration timeout;
     private final AtomicBoolean announcing = new AtomicBoolean();
     private volatile Result result = Result.FINE;
 
@@ -78,7 +78,7 @@ public final class AddressAnnouncer {
     /// @param self this member, at its advertised address
     /// @param setting the setting that determines that address
     /// @param addresses the addresses of the other members
-    /// @param silence the timeout for a reply
+    /// @param timeout the timeout for a reply
     public AddressAnnouncer(
             ClusterView view,
             Peer self,
@@ -86,26 +86,26 @@ public final class AddressAnnouncer {
             Addresses addresses,
             Discovery discovery,
             Links links,
-            Duration silence) {
+            Duration timeout) {
         this.view = view;
         this.self = self;
         this.setting = setting;
         this.addresses = addresses;
         this.discovery = discovery;
         this.links = links;
-        this.silence = silence;
+        this.timeout = timeout;
     }
 
     /// Looks for another process of this member, before this one takes part in Raft. A sole voter
     /// has no leader that would tell it, and so asks all that it can discover.
     ///
     /// @throws ConcordException.OpenFailed if there is one
-    public void requireOnlyProcess(Lineup stored) {
-        boolean isSole = Lineup.names(stored.voters()).equals(List.of(self.id()));
+    public void requireOnlyProcess(Membership stored) {
+        boolean isSole = Membership.names(stored.voters()).equals(List.of(self.id()));
         Set<Endpoint> places = new LinkedHashSet<>(isSole ? discovery.endpoints() : Set.of());
         stored.find(self.id()).flatMap(Peer::of).map(Peer::address).ifPresent(places::add);
         places.remove(self.address());
-        Survey.take(places, List.of(), links, ANSWER_LIMIT)
+        ProbeResults.take(places, List.of(), links, ANSWER_LIMIT)
                 .answers()
                 .forEach((place, other) -> {
                     if (isMember(self.id(), other)) {
@@ -271,7 +271,7 @@ public final class AddressAnnouncer {
                 new Peer(
                         from,
                         Endpoint.parse("the address of " + from, message.path("address").asText()));
-        return links.ask(peer.address(), PeerCall.HELLO, new byte[0], silence)
+        return links.ask(peer.address(), PeerCall.HELLO, new byte[0], timeout)
                 .handleAsync(
                         (answer, failure) -> {
                             String problem = problem(peer, answer, failure);
@@ -279,7 +279,7 @@ public final class AddressAnnouncer {
                             view.otherLeader()
                                     .ifPresent(it -> reply.put("leader", it.address().toString()));
                             if (problem.isEmpty()) {
-                                otherProcess(peer, Introduction.read(answer))
+                                otherProcess(peer, Handshake.read(answer))
                                         .ifPresentOrElse(
                                                 at ->
                                                         reply.put("runningAt", at.toString())
@@ -301,20 +301,20 @@ public final class AddressAnnouncer {
     }
 
     /// The known address of a member, if another process answers there. One process may have both.
-    private Optional<Endpoint> otherProcess(Peer moved, Introduction claimant) {
+    private Optional<Endpoint> otherProcess(Peer moved, Handshake claimant) {
         return addresses
                 .of(moved.id())
                 .filter(known -> !known.equals(moved.address()))
                 .filter(known ->
-                        Survey.take(List.of(known), List.of(), links, OLD_ADDRESS_LIMIT)
+                        ProbeResults.take(List.of(known), List.of(), links, OLD_ADDRESS_LIMIT)
                                 .has(it ->
                                         isMember(moved.id(), it)
-                                                && !it.fitness()
+                                                && !it.health()
                                                         .process()
-                                                        .equals(claimant.fitness().process())));
+                                                        .equals(claimant.health().process())));
     }
 
-    private boolean isMember(String id, Introduction other) {
+    private boolean isMember(String id, Handshake other) {
         return other.node().equals(id)
                 && other.cluster().equals(view.id().map(ClusterId::toString).orElse(""));
     }
@@ -323,7 +323,7 @@ public final class AddressAnnouncer {
         if (failure != null) {
             return self.id() + " cannot reach that address (" + failure.getMessage() + ")";
         }
-        Introduction other = Introduction.read(answer);
+        Handshake other = Handshake.read(answer);
         return isMember(peer.id(), other)
                 ? ""
                 : self.id() + " reaches member " + other.node() + " there";
@@ -335,8 +335,8 @@ public final class AddressAnnouncer {
         if (view.leads().isEmpty() || configuration.isEmpty()) {
             return;
         }
-        Lineup now = Lineup.of(configuration.get());
-        Lineup next = now.map(this::withCurrentAddress);
+        Membership now = Membership.of(configuration.get());
+        Membership next = now.map(this::withCurrentAddress);
         if (!addresses(now).equals(addresses(next))) {
             var unused =
                     view.raft()
@@ -364,7 +364,7 @@ public final class AddressAnnouncer {
                 .orElse(peer);
     }
 
-    private static List<String> addresses(Lineup members) {
+    private static List<String> addresses(Membership members) {
         return members.all().stream().map(peer -> peer.getId() + "@" + peer.getAddress()).toList();
     }
 }

@@ -2,8 +2,8 @@ package concord.raft.members;
 
 import concord.core.spi.PeerReport;
 import concord.raft.apply.LogClock;
-import concord.raft.form.Introduction;
-import concord.raft.health.Fitness;
+import concord.raft.health.HealthReport;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
@@ -78,7 +78,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
-    private final Map<String, Fitness> fitness = new ConcurrentHashMap<>();
+    private final Map<String, HealthReport> health = new ConcurrentHashMap<>();
     private final Set<String> manual = ConcurrentHashMap.newKeySet();
     private long lastProbe;
     private long askedLearners = System.nanoTime() - LEARNER_PROBE_INTERVAL_NANOS;
@@ -188,7 +188,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                                 Duration.ofNanos(System.nanoTime() - asked)));
     }
 
-    /// Probes every member for its introduction, which shows that it is alive and reports its
+    /// Probes every member for its handshake, which shows that it is alive and reports its
     /// capabilities. A member that returns after a partition gets a new connection, because TCP
     /// retransmits on the old one at ever longer intervals.
     private void probeMembers(long now) {
@@ -226,7 +226,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
 
     private void forgetAllBut(List<Peer> others) {
         List<String> names = others.stream().map(Peer::id).toList();
-        Stream.of(silent.keySet(), answers.keySet(), reports.keySet(), fitness.keySet(), manual)
+        Stream.of(silent.keySet(), answers.keySet(), reports.keySet(), health.keySet(), manual)
                 .forEach(known -> known.retainAll(names));
     }
 
@@ -240,7 +240,7 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
                 || isWithoutLeader();
     }
 
-    /// Asks members for their introductions, and waits until each has replied or failed.
+    /// Asks members for their handshakes, and waits until each has replied or failed.
     public void greet(List<Peer> peers) {
         List<CompletableFuture<Boolean>> replies =
                 peers.stream()
@@ -253,11 +253,11 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
     private CompletableFuture<Boolean> hello(Peer peer, Duration timeout) {
         Instant sent = Instant.ofEpochMilli(System.currentTimeMillis());
         return links.askQuickly(peer.address(), PeerCall.HELLO, new byte[0], timeout)
-                .thenApply(Introduction::read)
+                .thenApply(Handshake::read)
                 .thenApply(told -> {
                     boolean isMember = view.heard(peer, told);
                     if (isMember) {
-                        fitness.put(peer.id(), told.fitness());
+                        health.put(peer.id(), told.health());
                         reports.put(peer.id(), told.report(sent, Instant.now()));
                         if (told.autopilot()) {
                             manual.remove(peer.id());
@@ -297,17 +297,17 @@ public final class ClusterMaintenance implements PeerReport.Source, AutoCloseabl
 
     /// Whether a member is unreachable or stalled.
     public boolean isMissing(String id) {
-        return silence(id).isPresent() || fitness(id).isStalled();
+        return silence(id).isPresent() || health(id).isStalled();
     }
 
     /// What a member has last reported about itself.
-    public Fitness fitness(String id) {
-        return fitness.getOrDefault(id, Fitness.UNREPORTED);
+    public HealthReport health(String id) {
+        return health.getOrDefault(id, HealthReport.UNREPORTED);
     }
 
     /// Whether a member has reported that it can serve.
     public boolean canServe(String id) {
-        return fitness.containsKey(id) && fitness(id).canServe();
+        return health.containsKey(id) && health(id).canServe();
     }
 
     /// The members that last reported that they have no autopilot.

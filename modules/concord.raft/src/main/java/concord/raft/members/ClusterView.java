@@ -1,7 +1,7 @@
 package concord.raft.members;
 
-import concord.raft.form.ClusterId;
-import concord.raft.form.Introduction;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
 import concord.raft.server.RaftMember;
@@ -30,8 +30,8 @@ public interface ClusterView extends Leadership {
     /// The member from which entries arrive. It may be unreachable from here.
     Optional<Peer> heardLeader();
 
-    /// Records another member's introduction.
+    /// Records another member's handshake.
     ///
     /// @return false if it came from an unexpected member or another cluster
-    boolean heard(Peer from, Introduction told);
+    boolean heard(Peer from, Handshake told);
 }

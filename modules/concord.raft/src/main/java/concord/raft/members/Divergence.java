@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Cluster;
 import concord.core.spi.Event;
-import concord.raft.form.Json;
+import concord.raft.message.Json;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -57,14 +57,14 @@ public final class LeadershipTransfer {
 
     /// A follower's lag in committed entries; -1 if it is unresponsive or stalled.
     public long lag(String id) {
-        return probes.fitness(id).isStalled()
+        return probes.health(id).isStalled()
                 ? -1
                 : followers.lag(id, raft.committedIndex(), silence);
     }
 
     /// The reason why writes would stall if they had to wait for a follower.
     Optional<String> problem(String id) {
-        if (probes.fitness(id).isStalled()) {
+        if (probes.health(id).isStalled()) {
             return Optional.of("is stalled");
         }
         long lag = lag(id);

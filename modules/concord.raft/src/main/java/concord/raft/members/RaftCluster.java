@@ -10,7 +10,7 @@ import concord.core.Role;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
 import concord.core.spi.PeerReport;
-import concord.raft.form.Json;
+import concord.raft.message.Json;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -35,7 +35,7 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final String node;
-    private final Membership membership;
+    private final MemberChanges membership;
     private final Reception reception;
     private final Links links;
     private final Leadership leadership;
@@ -43,7 +43,7 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
 
     public RaftCluster(
             String node,
-            Membership membership,
+            MemberChanges membership,
             Reception reception,
             Links links,
             Leadership leadership,

@@ -3,10 +3,10 @@ package concord.raft.members;
 import concord.core.ConcordException;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
-import concord.raft.form.CommonCapabilities;
+import concord.raft.bootstrap.CommonCapabilities;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import concord.raft.server.RaftMember;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class Reception {
     private static final int FIRST_FORMAT = 6;
 
     private final RaftMember raft;
-    private final Membership membership;
+    private final MemberChanges membership;
     private final LeadershipTransfer followers;
     private final CommonCapabilities common;
     private final boolean autopilot;
@@ -47,7 +47,7 @@ public final class Reception {
 
     public Reception(
             RaftMember raft,
-            Membership membership,
+            MemberChanges membership,
             LeadershipTransfer followers,
             CommonCapabilities common,
             boolean autopilot) {
@@ -66,8 +66,8 @@ public final class Reception {
         common.requireRead(FIRST_FORMAT);
         changing.lock();
         try {
-            Lineup before = Lineup.of(membership.settled());
-            Lineup after =
+            Membership before = Membership.of(membership.settled());
+            Membership after =
                     switch (change) {
                         case RESERVE -> reserve(before, seat);
                         case CANCEL -> before.without(vacant(before, seat));
@@ -76,8 +76,10 @@ public final class Reception {
                     };
             membership.change(before, after);
             // Ratis takes a new note for no change if it races with a new address.
-            if (!after.note().equals(before.note())
-                    && Lineup.of(raft.configuration().orElseThrow()).note().equals(before.note())) {
+            if (!after.metadata().equals(before.metadata())
+                    && Membership.of(raft.configuration().orElseThrow())
+                            .metadata()
+                            .equals(before.metadata())) {
                 throw MembershipReplies.inProgress();
             }
         } finally {
@@ -85,8 +87,8 @@ public final class Reception {
         }
     }
 
-    private static Seat current(Lineup lineup, Seat seat) {
-        return lineup.seats().stream()
+    private static Seat current(Membership membership, Seat seat) {
+        return membership.seats().stream()
                 .filter(seat::isSameAs)
                 .findAny()
                 .orElseThrow(() ->
@@ -94,19 +96,19 @@ public final class Reception {
                                 "that member has just been removed; check the members"));
     }
 
-    private static Seat vacant(Lineup lineup, Seat seat) {
-        if (!current(lineup, seat).equals(seat)) {
+    private static Seat vacant(Membership membership, Seat seat) {
+        if (!current(membership, seat).equals(seat)) {
             throw MembershipReplies.inProgress();
         }
         return seat;
     }
 
-    private static Lineup reserve(Lineup before, Seat seat) {
-        Membership.requireRoom(before.seats().size());
+    private static Membership reserve(Membership before, Seat seat) {
+        MemberChanges.requireRoom(before.seats().size());
         return place(before, seat);
     }
 
-    private static Lineup place(Lineup before, Seat seat) {
+    private static Membership place(Membership before, Seat seat) {
         String address = newcomer(seat).address().toString();
         boolean isTaken =
                 before.seats().stream()
@@ -132,7 +134,7 @@ public final class Reception {
         return new Peer("new", Endpoint.parse("the member's address", seat.address()));
     }
 
-    private Lineup promote(Lineup before, Seat seat) {
+    private Membership promote(Membership before, Seat seat) {
         Optional<RaftPeer> learner = before.find(seat.name()).filter(before.learners()::contains);
         if (learner.isEmpty() || !followers.isReady(seat.name())) {
             throw new ConcordException.ConditionFailed(
@@ -140,7 +142,7 @@ public final class Reception {
                             + seat.address()
                             + " has caught up; check that it runs, and retry");
         }
-        Membership.requireRoom(before.voters().size());
+        MemberChanges.requireRoom(before.voters().size());
         return before.without(seat.name()).withVoter(learner.get());
     }
 
@@ -154,10 +156,10 @@ public final class Reception {
         if (now == complete) {
             return;
         }
-        Lineup lineup = Lineup.of(now);
+        Membership membership = Membership.of(now);
         List<Seat> waiting =
-                lineup.seats().stream()
-                        .filter(it -> it.isVacant() || lineup.awaitsVote(it.name()))
+                membership.seats().stream()
+                        .filter(it -> it.isVacant() || membership.awaitsVote(it.name()))
                         .toList();
         if (waiting.isEmpty()) {
             complete = now;
@@ -202,8 +204,8 @@ public final class Reception {
         changing.lock();
         try {
             RaftConfiguration settled = membership.settled();
-            Lineup before = Lineup.of(settled);
-            Membership.requireNew(peer.id(), before);
+            Membership before = Membership.of(settled);
+            MemberChanges.requireNew(peer.id(), before);
             Seat taken = new Seat(vacant(before, seat).number(), peer.id(), "", seat.votes());
             membership.invite(peer, settled.getLogEntryIndex());
             membership.change(before, before.withLearner(peer.toRaftPeer()).with(taken));

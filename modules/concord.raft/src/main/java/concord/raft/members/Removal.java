@@ -1,9 +1,9 @@
 package concord.raft.members;
 
 import concord.raft.disk.RepairAdvice;
-import concord.raft.form.Introduction;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Peer;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import java.util.Collection;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
@@ -28,7 +28,7 @@ public final class Removal {
 
     /// Records a configuration that was applied locally, now or before this start.
     public void applied(RaftConfiguration configuration) {
-        if (has(Lineup.everyone(configuration))) {
+        if (has(Membership.everyone(configuration))) {
             wasIn = true;
         }
     }
@@ -46,7 +46,7 @@ public final class Removal {
     boolean isToldBy(RaftConfiguration own, long appliedIndex) {
         return wasIn
                 && !own.getCurrentPeers().isEmpty()
-                && !has(Lineup.everyone(own))
+                && !has(Membership.everyone(own))
                 && own.getPreviousPeers().isEmpty()
                 && own.getLogEntryIndex() <= appliedIndex;
     }
@@ -54,7 +54,7 @@ public final class Removal {
     /// Whether another member's configuration shows the removal.
     ///
     /// @param own the newest local configuration
-    boolean isToldBy(Introduction other, String cluster, RaftConfiguration own) {
+    boolean isToldBy(Handshake other, String cluster, RaftConfiguration own) {
         return wasIn
                 && other.cluster().equals(cluster)
                 && other.membersAt() > own.getLogEntryIndex()

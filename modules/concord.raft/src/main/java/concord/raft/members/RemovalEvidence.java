@@ -1,8 +1,8 @@
 package concord.raft.members;
 
 import concord.core.ConcordException;
-import concord.raft.form.ClusterId;
-import concord.raft.form.Introduction;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
@@ -49,8 +49,8 @@ public final class RemovalEvidence {
 
     private boolean isToldBy(Peer other, RaftConfiguration now) {
         try {
-            Introduction told =
-                    Introduction.read(
+            Handshake told =
+                    Handshake.read(
                             links.ask(other.address(), PeerCall.HELLO, new byte[0], timeout)
                                     .join());
             String cluster = view.id().map(ClusterId::toString).orElse("");

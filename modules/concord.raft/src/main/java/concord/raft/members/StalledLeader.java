@@ -1,12 +1,12 @@
 package concord.raft.members;
 
-import concord.raft.form.Introduction;
-import concord.raft.form.Survey;
+import concord.raft.bootstrap.ProbeResults;
 import concord.raft.health.Watchdog;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -51,9 +51,9 @@ public final class StalledLeader {
     private void handOver() {
         List<Endpoint> voters = view.otherVoters().stream().map(Peer::address).toList();
         List<String> faster =
-                Survey.take(voters, List.of(), links, CALL_LIMIT).answers().values().stream()
+                ProbeResults.take(voters, List.of(), links, CALL_LIMIT).answers().values().stream()
                         .filter(this::isFaster)
-                        .map(Introduction::node)
+                        .map(Handshake::node)
                         .toList();
         RaftConfiguration now = view.raft().configuration().orElseThrow();
         if (watchdog.isStalled()
@@ -63,15 +63,15 @@ public final class StalledLeader {
         }
     }
 
-    private boolean isFaster(Introduction voter) {
+    private boolean isFaster(Handshake voter) {
         return followers.lag(voter.node()) >= 0
-                && !voter.fitness().isStalled()
-                && voter.fitness().latencyMillis() * FASTER_BY < watchdog.waitMillis();
+                && !voter.health().isStalled()
+                && voter.health().latencyMillis() * FASTER_BY < watchdog.waitMillis();
     }
 
     private static boolean isMajority(List<String> some, Collection<RaftPeer> half) {
         return half.isEmpty()
-                || 2 * Lineup.names(half).stream().filter(some::contains).count() > half.size();
+                || 2 * Membership.names(half).stream().filter(some::contains).count() > half.size();
     }
 
     /// Ratis refuses a transfer until the newest configuration is committed, which takes this

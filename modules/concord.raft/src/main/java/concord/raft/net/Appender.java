@@ -150,9 +150,9 @@ final class Appender extends LogAppenderBase {
     }
 
     /// Whether the follower has replied within this time, on a stream that is still open.
-    boolean isHeard(Duration silence) {
+    boolean isHeard(Duration timeout) {
         return isAnswering
-                && getFollower().getLastRpcResponseTime().elapsedTimeMs() < silence.toMillis();
+                && getFollower().getLastRpcResponseTime().elapsedTimeMs() < timeout.toMillis();
     }
 
     /// Whether the follower has been told to take part in elections.

@@ -36,10 +36,10 @@ public final class Followers {
     /// it.
     ///
     /// @param committed the commit index
-    /// @param silence the time after which a follower counts as unresponsive
-    public long lag(String id, long committed, Duration silence) {
+    /// @param timeout the time after which a follower counts as unresponsive
+    public long lag(String id, long committed, Duration timeout) {
         Appender appender = appenders.get(id);
-        return appender != null && appender.isRunning() && appender.isHeard(silence)
+        return appender != null && appender.isRunning() && appender.isHeard(timeout)
                 ? Math.max(0, committed - appender.getFollower().getMatchIndex())
                 : -1;
     }

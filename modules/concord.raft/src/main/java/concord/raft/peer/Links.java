@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// queue behind a large entry or a snapshot.
 public final class Links implements AutoCloseable {
 
-    private record Link(Connection control, Connection bulk, Questions questions) {
+    private record Link(Connection control, Connection bulk, MultiplexedClient calls) {
 
         void close() {
             control.close();
@@ -84,11 +84,11 @@ public final class Links implements AutoCloseable {
         return closed ? refused() : control(to).call(call.method(), request(content), limit);
     }
 
-    /// Like [#ask], but on the stream of [Questions], which costs far less. The reply is handled on
-    /// the [NetworkLoop].
+    /// Like [#ask], but on the stream of [MultiplexedClient], which costs far less. The reply is
+    /// handled on the [NetworkLoop].
     public CompletableFuture<byte[]> askQuickly(
             Endpoint to, PeerCall call, byte[] content, Duration limit) {
-        return closed ? refused() : link(to).questions.ask(call, content, limit);
+        return closed ? refused() : link(to).calls.ask(call, content, limit);
     }
 
     private static CompletableFuture<byte[]> refused() {
@@ -100,7 +100,7 @@ public final class Links implements AutoCloseable {
     ///
     /// @return 0 without such a stream, which a member of 0.1.0 lacks
     public long session(Endpoint with) {
-        return link(with).questions.session();
+        return link(with).calls.session();
     }
 
     /// Asks a member for its term. A different member at that address rejects the request.
@@ -160,7 +160,7 @@ public final class Links implements AutoCloseable {
         return new Link(
                 control,
                 new Connection(to, () -> channel(to), loop, opening),
-                new Questions(control, loop, this::request));
+                new MultiplexedClient(control, loop, this::request));
     }
 
     private ManagedChannel channel(Endpoint to) {
@@ -199,6 +199,6 @@ public final class Links implements AutoCloseable {
     public void close() {
         disconnect();
         loop.close();
-        links.values().forEach(link -> link.questions.abandon());
+        links.values().forEach(link -> link.calls.abandon());
     }
 }

@@ -9,8 +9,8 @@ import org.apache.ratis.thirdparty.io.grpc.Drainable;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
-/// Concord's own RPCs between members, served by the same gRPC server as Ratis' RPCs. [Questions]
-/// sends their ordinals, so a new one goes last.
+/// Concord's own RPCs between members, served by the same gRPC server as Ratis' RPCs.
+/// [MultiplexedClient] sends their ordinals, so a new one goes last.
 public enum PeerCall {
     /// Returns the member's identity and cluster. Served to any caller.
     HELLO,
@@ -29,7 +29,7 @@ public enum PeerCall {
     STATE_HASH,
     /// Streams log entries to the leader.
     PROPOSE,
-    /// Streams [Questions] and their answers.
+    /// The stream of a [MultiplexedClient].
     QUESTIONS,
     /// Like [#READ_INDEX] for a strong read, with the sender's term as its confirmation.
     READ_INDEX_IN_TERM;

@@ -48,7 +48,7 @@ public final class PeerService {
                         case PROPOSE -> ServerCalls.asyncBidiStreamingCall(Entries::new);
                         case QUESTIONS ->
                                 ServerCalls.asyncBidiStreamingCall(
-                                        back -> new Answers(handler, back));
+                                        back -> new MultiplexedServer(handler, back));
                         default ->
                                 ServerCalls.asyncUnaryCall(
                                         (request, observer) -> answer(call, request, observer));

@@ -16,11 +16,11 @@ import concord.raft.disk.OfflineGroup;
 import concord.raft.disk.PartialLog;
 import concord.raft.disk.SingleMemberGroup;
 import concord.raft.disk.TailRepair;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
 import concord.raft.peer.Links;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,7 +135,8 @@ public final class ClusterRecovery {
     /// All members of a configuration, including both sides of a joint configuration.
     private static Map<String, RaftPeer> members(RaftConfiguration configuration) {
         Map<String, RaftPeer> members = new TreeMap<>();
-        Lineup.everyone(configuration).forEach(peer -> members.put(Lineup.name(peer), peer));
+        Membership.everyone(configuration)
+                .forEach(peer -> members.put(Membership.name(peer), peer));
         return members;
     }
 

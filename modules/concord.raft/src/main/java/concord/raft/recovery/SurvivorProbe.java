@@ -1,8 +1,8 @@
 package concord.raft.recovery;
 
 import concord.core.ConcordException;
-import concord.raft.form.ClusterId;
-import concord.raft.form.Introduction;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
@@ -39,14 +39,14 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
         }
         calls.forEach((peer, call) -> {
             try {
-                judge(peer, Introduction.read(call.join()));
+                judge(peer, Handshake.read(call.join()));
             } catch (CompletionException | ConcordException.Damaged e) {
                 requireNoListener(peer, e.getCause() == null ? e : e.getCause());
             }
         });
     }
 
-    private void judge(Peer peer, Introduction answer) {
+    private void judge(Peer peer, Handshake answer) {
         String id = cluster.toString();
         if (answer.cluster().equals(id) || answer.agreed().equals(id)) {
             throw new ConcordException.ConditionFailed(

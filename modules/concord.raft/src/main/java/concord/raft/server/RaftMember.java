@@ -5,7 +5,7 @@ import concord.core.Role;
 import concord.core.spi.Engine.EngineStatus;
 import concord.raft.apply.EntryMessage;
 import concord.raft.apply.LogMachine;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
 import concord.raft.peer.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -261,7 +261,7 @@ public final class RaftMember {
     }
 
     /// Changes the members, provided that the current ones still equal `from`.
-    public CompletableFuture<Void> change(Lineup from, Lineup to) {
+    public CompletableFuture<Void> change(Membership from, Membership to) {
         if (configuration().filter(from::isOutdatedBy).isPresent()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("the current configuration is a newer one"));

@@ -47,11 +47,11 @@ public final class RatisConfiguration {
         GrpcConfigKeys.Server.setPort(properties, settings.get(ClusterSettings.PORT));
         GrpcConfigKeys.setMessageSizeMax(
                 properties, SizeInBytes.valueOf(messageMaxBytes(settings)));
-        Duration silence = settings.get(ClusterSettings.ELECTION_TIMEOUT);
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(silence));
+        Duration timeout = settings.get(ClusterSettings.ELECTION_TIMEOUT);
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(timeout));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(electionTimeoutMax(settings)));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(silence.dividedBy(4)));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, time(silence));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(timeout.dividedBy(4)));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, time(timeout));
         // Every member starts a new segment with each new leader, so time spent preallocating it
         // lengthens the failover.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(1L << 20));

@@ -10,7 +10,7 @@ import concord.core.Consistency;
 import concord.core.Value;
 import concord.raft.Durable;
 import concord.raft.config.RaftSettings;
-import concord.raft.form.ClusterId;
+import concord.raft.message.ClusterId;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.testkit.TestCluster;

@@ -26,17 +26,18 @@ class MemberLimitTest {
 
     @Test
     void oneTooManyIsRefused() {
-        assertDoesNotThrow(() -> Membership.requireRoom(members(Cluster.MAX_MEMBERS - 1), ""));
-        assertThrows(ConcordException.InvalidRequest.class, () -> Membership.requireRoom(ALL, ""));
+        assertDoesNotThrow(() -> MemberChanges.requireRoom(members(Cluster.MAX_MEMBERS - 1), ""));
+        assertThrows(
+                ConcordException.InvalidRequest.class, () -> MemberChanges.requireRoom(ALL, ""));
     }
 
     @Test
     void aReplacementMayExceedTheLimitByOne() {
-        assertDoesNotThrow(() -> Membership.requireRoom(ALL, "n3"));
+        assertDoesNotThrow(() -> MemberChanges.requireRoom(ALL, "n3"));
         assertThrows(
-                ConcordException.InvalidRequest.class, () -> Membership.requireRoom(ALL, "n9"));
+                ConcordException.InvalidRequest.class, () -> MemberChanges.requireRoom(ALL, "n9"));
         assertThrows(
                 ConcordException.InvalidRequest.class,
-                () -> Membership.requireRoom(members(Cluster.MAX_MEMBERS + 1), "n3"));
+                () -> MemberChanges.requireRoom(members(Cluster.MAX_MEMBERS + 1), "n3"));
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.raft.form.Introduction;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.util.List;
@@ -58,7 +58,7 @@ class RemovalTest {
         RaftConfiguration own = configuration(20, "n1", "n2", "n3");
         removal.applied(own);
         assertFalse(removal.isToldBy(introduction(10, "n1", "n2"), CLUSTER, own));
-        assertFalse(removal.isToldBy(introduction(Introduction.NOWHERE, "n1", "n2"), CLUSTER, own));
+        assertFalse(removal.isToldBy(introduction(Handshake.NOWHERE, "n1", "n2"), CLUSTER, own));
     }
 
     /// While it catches up, it applies entries from before it was added, and leaders may change.
@@ -74,12 +74,12 @@ class RemovalTest {
 
     @Test
     void anIntroductionSaysWhereItsMembersStand() {
-        Introduction told = introduction(20, "n1", "n2");
-        assertEquals(told, Introduction.read(told.encoded()));
+        Handshake told = introduction(20, "n1", "n2");
+        assertEquals(told, Handshake.read(told.encoded()));
     }
 
-    private static Introduction introduction(long index, String... members) {
-        return new Introduction(
+    private static Handshake introduction(long index, String... members) {
+        return new Handshake(
                 "n1",
                 "concord",
                 CLUSTER,

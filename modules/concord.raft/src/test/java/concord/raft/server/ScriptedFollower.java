@@ -138,7 +138,7 @@ final class ScriptedFollower implements AutoCloseable {
     }
 
     List<String> voters() throws IOException {
-        return Lineup.names(division().getRaftConf().getCurrentPeers());
+        return Membership.names(division().getRaftConf().getCurrentPeers());
     }
 
     RaftLog log() throws IOException {

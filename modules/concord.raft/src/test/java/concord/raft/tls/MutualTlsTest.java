@@ -71,11 +71,11 @@ class MutualTlsTest {
                         .build();
         GrpcTlsConfig other = open("n2", OURS, two).forGrpc();
         assertEquals(
-                new Handshake.Met(Authority.serial(signed), Authority.serial(two)),
-                Handshake.meet(Handshake.server(config), Handshake.client(other)));
+                new TlsHandshake.Met(Authority.serial(signed), Authority.serial(two)),
+                TlsHandshake.meet(TlsHandshake.server(config), TlsHandshake.client(other)));
         assertEquals(
-                new Handshake.Met(Authority.serial(two), Authority.serial(signed)),
-                Handshake.meet(Handshake.server(other), Handshake.client(config)));
+                new TlsHandshake.Met(Authority.serial(two), Authority.serial(signed)),
+                TlsHandshake.meet(TlsHandshake.server(other), TlsHandshake.client(config)));
     }
 
     private GrpcTlsConfig member(String name, Map<String, String> options) throws IOException {
@@ -83,9 +83,9 @@ class MutualTlsTest {
         return MutualTls.open(files, Settings.parse(options), surroundings, log).forGrpc();
     }
 
-    private static Handshake.Met meet(GrpcTlsConfig server, GrpcTlsConfig client)
+    private static TlsHandshake.Met meet(GrpcTlsConfig server, GrpcTlsConfig client)
             throws SSLException {
-        return Handshake.meet(Handshake.server(server), Handshake.client(client));
+        return TlsHandshake.meet(TlsHandshake.server(server), TlsHandshake.client(client));
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class MutualTlsTest {
                                 directory + "/cert.pem",
                                 "raft.tls.client-key",
                                 directory + "/key.pem"));
-        Handshake.Met met = meet(both, both);
+        TlsHandshake.Met met = meet(both, both);
         assertEquals(Authority.serial(two), met.ofClient());
         assertNotEquals(Authority.serial(two), met.ofServer());
     }
@@ -164,10 +164,10 @@ class MutualTlsTest {
                 strange.authority().orElseThrow().path(),
                 OURS.pem()); // it trusts us, we do not trust it
         SslContext stranger =
-                Handshake.client(
+                TlsHandshake.client(
                         MutualTls.open(strange, Settings.defaults(), surroundings, log).forGrpc());
-        SslContext server = Handshake.server(member.forGrpc());
-        assertThrows(SSLException.class, () -> Handshake.meet(server, stranger));
+        SslContext server = TlsHandshake.server(member.forGrpc());
+        assertThrows(SSLException.class, () -> TlsHandshake.meet(server, stranger));
         assertMeets(server);
     }
 
@@ -176,29 +176,31 @@ class MutualTlsTest {
         TlsFiles strange = STRANGE.write(directory.resolve("stranger"), STRANGE.sign("n1"));
         Files.writeString(strange.authority().orElseThrow().path(), OURS.pem());
         SslContext server =
-                Handshake.server(
+                TlsHandshake.server(
                         MutualTls.open(strange, Settings.defaults(), surroundings, log).forGrpc());
-        SslContext member = Handshake.client(open("n2", OURS, two).forGrpc());
-        assertThrows(SSLException.class, () -> Handshake.meet(server, member));
+        SslContext member = TlsHandshake.client(open("n2", OURS, two).forGrpc());
+        assertThrows(SSLException.class, () -> TlsHandshake.meet(server, member));
     }
 
     @Test
     void aClientWithoutACertificateIsRefused() throws IOException {
         MutualTls member = open("n2", OURS, two);
         SslContext nameless =
-                Handshake.client(
+                TlsHandshake.client(
                         new GrpcTlsConfig(member.keyManager(), member.trustManager(), false));
-        SslContext server = Handshake.server(open("n1", OURS, one).forGrpc());
-        assertThrows(SSLException.class, () -> Handshake.meet(server, nameless));
+        SslContext server = TlsHandshake.server(open("n1", OURS, one).forGrpc());
+        assertThrows(SSLException.class, () -> TlsHandshake.meet(server, nameless));
         assertMeets(server);
     }
 
     @Test
     void aServerThatItsCertificateDoesNotNameIsRefused() throws IOException {
-        SslContext client = Handshake.client(open("n2", OURS, two).forGrpc());
-        SslContext server = Handshake.server(open("n1", OURS, one).forGrpc());
-        assertEquals(Authority.serial(one), Handshake.meet(server, client, "localhost").ofServer());
-        assertThrows(SSLException.class, () -> Handshake.meet(server, client, "one.example.com"));
+        SslContext client = TlsHandshake.client(open("n2", OURS, two).forGrpc());
+        SslContext server = TlsHandshake.server(open("n1", OURS, one).forGrpc());
+        assertEquals(
+                Authority.serial(one), TlsHandshake.meet(server, client, "localhost").ofServer());
+        assertThrows(
+                SSLException.class, () -> TlsHandshake.meet(server, client, "one.example.com"));
     }
 
     @Test
@@ -208,10 +210,10 @@ class MutualTlsTest {
         assertEquals(
                 "[WARNING raft.tls: certificate CN=n3 expired at 2025-03-01T00:00:00Z]",
                 log.lines().toString());
-        SslContext server = Handshake.server(open("n1", OURS, one).forGrpc());
+        SslContext server = TlsHandshake.server(open("n1", OURS, one).forGrpc());
         assertThrows(
                 SSLException.class,
-                () -> Handshake.meet(server, Handshake.client(expired.forGrpc())));
+                () -> TlsHandshake.meet(server, TlsHandshake.client(expired.forGrpc())));
         assertMeets(server);
     }
 
@@ -219,24 +221,24 @@ class MutualTlsTest {
     void newCertificatesAreUsedWithoutARestart() throws IOException {
         MutualTls serving = open("n1", OURS, one);
         MutualTls asking = open("n2", OURS, two);
-        SslContext client = Handshake.client(asking.forGrpc());
-        SslContext server = Handshake.server(serving.forGrpc());
+        SslContext client = TlsHandshake.client(asking.forGrpc());
+        SslContext server = TlsHandshake.server(serving.forGrpc());
         assertEquals(
-                new Handshake.Met(Authority.serial(one), Authority.serial(two)),
-                Handshake.meet(server, client));
+                new TlsHandshake.Met(Authority.serial(one), Authority.serial(two)),
+                TlsHandshake.meet(server, client));
 
         KeyedCertificate newOne = OURS.sign("n1");
         KeyedCertificate newTwo = OURS.sign("n2", "RSA", Instant.now().plusSeconds(3600));
         OURS.write(directory.resolve("n1"), newOne);
         OURS.write(directory.resolve("n2"), newTwo);
         assertEquals(
-                new Handshake.Met(Authority.serial(one), Authority.serial(two)),
-                Handshake.meet(server, client),
+                new TlsHandshake.Met(Authority.serial(one), Authority.serial(two)),
+                TlsHandshake.meet(server, client),
                 "the files are looked at once a second");
         clock.advance(ReloadingFiles.PAUSE);
         assertEquals(
-                new Handshake.Met(Authority.serial(newOne), Authority.serial(newTwo)),
-                Handshake.meet(server, client));
+                new TlsHandshake.Met(Authority.serial(newOne), Authority.serial(newTwo)),
+                TlsHandshake.meet(server, client));
         assertEquals(2, log.lines().size(), log.lines()::toString);
         assertTrue(log.lines().getFirst().startsWith("INFO the files of raft.tls were reloaded"));
     }
@@ -244,55 +246,55 @@ class MutualTlsTest {
     @Test
     void anAuthorityIsReplacedWithoutARestart() throws IOException {
         Path authorityOfOne = directory.resolve("n1/ca.pem");
-        SslContext server = Handshake.server(open("n1", OURS, one).forGrpc());
-        SslContext member = Handshake.client(open("n3", OURS, two).forGrpc());
+        SslContext server = TlsHandshake.server(open("n1", OURS, one).forGrpc());
+        SslContext member = TlsHandshake.client(open("n3", OURS, two).forGrpc());
         TlsFiles strange = STRANGE.write(directory.resolve("n2"), STRANGE.sign("n2"));
         Files.writeString(strange.authority().orElseThrow().path(), OURS.pem());
         SslContext stranger =
-                Handshake.client(
+                TlsHandshake.client(
                         MutualTls.open(strange, Settings.defaults(), surroundings, log).forGrpc());
-        assertThrows(SSLException.class, () -> Handshake.meet(server, stranger));
-        assertEquals(Authority.serial(one), Handshake.meet(server, member).ofServer());
+        assertThrows(SSLException.class, () -> TlsHandshake.meet(server, stranger));
+        assertEquals(Authority.serial(one), TlsHandshake.meet(server, member).ofServer());
 
         Files.writeString(authorityOfOne, OURS.pem() + STRANGE.pem());
         clock.advance(ReloadingFiles.PAUSE);
-        assertEquals(Authority.serial(one), Handshake.meet(server, stranger).ofServer());
-        assertEquals(Authority.serial(one), Handshake.meet(server, member).ofServer());
+        assertEquals(Authority.serial(one), TlsHandshake.meet(server, stranger).ofServer());
+        assertEquals(Authority.serial(one), TlsHandshake.meet(server, member).ofServer());
 
         Files.writeString(authorityOfOne, STRANGE.pem());
         clock.advance(ReloadingFiles.PAUSE);
-        assertEquals(Authority.serial(one), Handshake.meet(server, stranger).ofServer());
+        assertEquals(Authority.serial(one), TlsHandshake.meet(server, stranger).ofServer());
         assertThrows(
                 SSLException.class,
-                () -> Handshake.meet(server, member),
+                () -> TlsHandshake.meet(server, member),
                 "nor does it resume a session from before");
     }
 
     @Test
     void brokenFilesLeaveTheLastGoodOnes() throws IOException {
         MutualTls serving = open("n1", OURS, one);
-        SslContext client = Handshake.client(open("n2", OURS, two).forGrpc());
+        SslContext client = TlsHandshake.client(open("n2", OURS, two).forGrpc());
         Path key = directory.resolve("n1/key.pem");
         Path certificate = directory.resolve("n1/cert.pem");
-        SslContext server = Handshake.server(serving.forGrpc());
+        SslContext server = TlsHandshake.server(serving.forGrpc());
         KeyedCertificate renewed = OURS.sign("n1");
         Files.writeString(certificate, renewed.certificatePem()); // its key comes later
         for (int i = 0; i < 3; i++) {
             clock.advance(ReloadingFiles.PAUSE);
-            assertEquals(Authority.serial(one), Handshake.meet(server, client).ofServer());
+            assertEquals(Authority.serial(one), TlsHandshake.meet(server, client).ofServer());
         }
         assertEquals(1, log.lines().size(), log.lines()::toString);
         assertTrue(log.lines().getFirst().contains("the previous ones stay in use: raft.tls.key"));
 
         Files.delete(key);
         clock.advance(ReloadingFiles.PAUSE);
-        assertEquals(Authority.serial(one), Handshake.meet(server, client).ofServer());
+        assertEquals(Authority.serial(one), TlsHandshake.meet(server, client).ofServer());
         assertTrue(log.lines().getLast().contains(key + " does not exist"));
 
         Path written = Files.writeString(key.resolveSibling("new.pem"), renewed.keyPem());
         Files.move(written, key, StandardCopyOption.ATOMIC_MOVE);
         clock.advance(ReloadingFiles.PAUSE);
-        assertEquals(Authority.serial(renewed), Handshake.meet(server, client).ofServer());
+        assertEquals(Authority.serial(renewed), TlsHandshake.meet(server, client).ofServer());
         assertTrue(log.lines().getLast().startsWith("INFO "), log.lines()::toString);
     }
 
@@ -311,10 +313,10 @@ class MutualTlsTest {
     }
 
     private void assertMeets(SslContext server) throws IOException {
-        SslContext member = Handshake.client(open("n2-again", OURS, two).forGrpc());
+        SslContext member = TlsHandshake.client(open("n2-again", OURS, two).forGrpc());
         assertEquals(
-                new Handshake.Met(Authority.serial(one), Authority.serial(two)),
-                Handshake.meet(server, member));
+                new TlsHandshake.Met(Authority.serial(one), Authority.serial(two)),
+                TlsHandshake.meet(server, member));
     }
 
     private MutualTls open(String folder, Authority authority, KeyedCertificate member)

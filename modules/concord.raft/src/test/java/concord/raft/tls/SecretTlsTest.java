@@ -15,7 +15,7 @@ import concord.core.Value;
 import concord.core.spi.Surroundings;
 import concord.raft.RecordedLog;
 import concord.raft.config.NetworkSettings;
-import concord.raft.form.Introduction;
+import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.PeerCall;
@@ -53,7 +53,8 @@ class SecretTlsTest {
     }
 
     private static void meet(GrpcTlsConfig server, GrpcTlsConfig client) throws SSLException {
-        Handshake.meet(Handshake.server(server), Handshake.client(client), "any.example.com");
+        TlsHandshake.meet(
+                TlsHandshake.server(server), TlsHandshake.client(client), "any.example.com");
     }
 
     @Test
@@ -172,10 +173,10 @@ class SecretTlsTest {
                 refused.getMessage());
     }
 
-    private Introduction greetInPlaintext() {
+    private Handshake greetInPlaintext() {
         try (Links links = new Links("other", () -> "", null, 1 << 20)) {
             Endpoint first = new Endpoint("127.0.0.1", ports.getFirst());
-            return Introduction.read(
+            return Handshake.read(
                     links.ask(first, PeerCall.HELLO, new byte[0], Duration.ofSeconds(20)).join());
         }
     }

@@ -3,7 +3,7 @@ package concord.telemetry.metrics;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.ProtocolRequest;
 import java.net.URI;
 import java.util.Set;
@@ -34,7 +34,7 @@ final class HealthProbes {
         if (!local && concord.status().problem().filter(it -> !excludes(probe, it)).isPresent()) {
             return false;
         }
-        AccessFace opened = (AccessFace) concord.access();
+        AccessFacade opened = (AccessFacade) concord.access();
         try {
             Consistency level = local ? Consistency.EVENTUAL : Consistency.STRONG;
             // Unlike a get, this request is neither counted nor audited.

@@ -1,6 +1,6 @@
 package concord.simulation.check;
 
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import concord.simulation.RareState;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,16 +29,16 @@ public final class Configurations {
     }
 
     public static List<String> names(RaftConfiguration members) {
-        return Lineup.names(Lineup.everyone(members));
+        return Membership.names(Membership.everyone(members));
     }
 
     public static String describe(RaftConfiguration members) {
-        List<String> learners = Lineup.names(Lineup.of(members).learners());
+        List<String> learners = Membership.names(Membership.of(members).learners());
         return "configuration "
                 + members.getLogEntryIndex()
                 + " "
-                + (isJoint(members) ? Lineup.names(members.getPreviousPeers()) + " -> " : "")
-                + Lineup.names(members.getCurrentPeers())
+                + (isJoint(members) ? Membership.names(members.getPreviousPeers()) + " -> " : "")
+                + Membership.names(members.getCurrentPeers())
                 + (learners.isEmpty() ? "" : ", learners " + learners);
     }
 
@@ -46,7 +46,7 @@ public final class Configurations {
         return Stream.of(members.getPreviousPeers(), members.getCurrentPeers())
                 .allMatch(half ->
                         half.isEmpty()
-                                || 2 * Lineup.names(half).stream().filter(counts).count()
+                                || 2 * Membership.names(half).stream().filter(counts).count()
                                         > half.size());
     }
 

@@ -1,6 +1,6 @@
 package concord.simulation.check;
 
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import concord.simulation.RareState;
 import concord.simulation.disk.Disk;
 import concord.simulation.kernel.Scheduler;
@@ -131,7 +131,7 @@ public final class RaftInvariants {
     private static Set<List<String>> halves(RaftConfiguration members) {
         return Stream.of(members.getPreviousPeers(), members.getCurrentPeers())
                 .filter(it -> !it.isEmpty())
-                .map(Lineup::names)
+                .map(Membership::names)
                 .collect(Collectors.toSet());
     }
 

@@ -51,7 +51,7 @@ public enum Bug {
             case SNAPSHOT_IN_LOG ->
                     unhook(weaver, "ConfigurationHooks.install", "installSnapshot", 1);
             case VOTE_WHILE_OPENING ->
-                    weaver.returns(RAFT + "health/Fitness.canServe", CodeBuilder::iconst_1);
+                    weaver.returns(RAFT + "health/HealthReport.canServe", CodeBuilder::iconst_1);
             case EARLY_VOTE -> weaver.skip(RAFT + "disk/PartialLog.discard");
             case STARTS_AS_FOLLOWER ->
                     unhook(weaver, "MemberHooks.startsAsFollower", "containsInBothConfs", 0);
@@ -108,7 +108,7 @@ public enum Bug {
                         MethodTypeDesc.of(future, ConstantDescs.CD_Object));
     }
 
-    /// Undoes an edit of `Mend.java`, so that Ratis makes its own call again.
+    /// Undoes an edit of `PatchRatis.java`, so that Ratis makes its own call again.
     ///
     /// @param fields the number of arguments that the edit has added
     private static void unhook(Weaver weaver, String hook, String original, int fields) {

@@ -139,7 +139,7 @@ final class ProgramRules {
 
     /// The quickest polls, for other members and for a leader, would take much of a run's time.
     private void polls() {
-        replaceConstant(RAFT + "form/Formation", 40L, code -> code.loadConstant(200L));
+        replaceConstant(RAFT + "bootstrap/Formation", 40L, code -> code.loadConstant(200L));
         replaceConstant(RAFT + "read/ReadBarrier", 10L, code -> code.loadConstant(50L));
     }
 

@@ -2,7 +2,7 @@ package concord.simulation.world;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
-import concord.core.face.AccessFace;
+import concord.core.facade.AccessFacade;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
@@ -110,7 +110,7 @@ final class Operator {
                 call(
                         "reserve " + seat,
                         it -> {
-                            AccessFace access = (AccessFace) it.access();
+                            AccessFacade access = (AccessFacade) it.access();
                             access.handler()
                                     .handle(
                                             new ProtocolRequest.ChangeSeat(

@@ -1,7 +1,7 @@
 package concord.simulation.world;
 
 import concord.raft.apply.LogClock;
-import concord.raft.server.Lineup;
+import concord.raft.server.Membership;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
 import concord.simulation.world.Nemesis.Moment;
@@ -97,8 +97,8 @@ public final class Probes {
     }
 
     private static void requireOpenedVoters(RaftConfiguration joint) {
-        List<String> before = Lineup.names(joint.getPreviousPeers());
-        List<String> after = Lineup.names(joint.getCurrentPeers());
+        List<String> before = Membership.names(joint.getPreviousPeers());
+        List<String> after = Membership.names(joint.getCurrentPeers());
         world().hosts.stream()
                 .filter(it -> after.contains(it.id) && !before.contains(it.id) && !it.hasOpened)
                 .forEach(it -> world().timeline.fail(it + " gets a vote before it has opened"));

@@ -56,7 +56,7 @@ class ImportCirclesTest {
                 Set.of(
                         names(
                                 "core core.audit core.auth core.backup core.command",
-                                "core.engine.memory core.face core.guard core.machine",
+                                "core.engine.memory core.facade core.guard core.machine",
                                 "core.member core.observe core.query core.request core.snapshot",
                                 "core.spi core.store core.value core.watch")),
                 circles(packageImports()));

@@ -1,2 +1,0 @@
-/// The public API on top of a handler, local or remote.
-package concord.core.face;

@@ -1,0 +1,154 @@
+package concord.raft.autopilot;
+
+import concord.core.Cluster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Decides the next change of the members. A pure function of what the leader knows.
+///
+/// The leader's knowledge may be wrong. Every change is a joint configuration that majorities of
+/// the old and the new voters commit, so a wrong guess can cost availability but no write.
+final class AutopilotPlanner {
+
+    /// How a member responds to the leader, from best to worst.
+    enum Health {
+        /// It answers and is up to date. A learner has also reported that it can serve.
+        READY,
+        /// It has only just joined, fallen behind or fallen silent.
+        UNSURE,
+        /// It has been behind or silent for some seconds.
+        DOWN,
+        /// It has been silent or stalled for the whole grace period.
+        GONE
+    }
+
+    /// A member.
+    ///
+    /// @param isLeaving whether it has asked to leave
+    record MemberState(String id, boolean votes, Health health, boolean isLeaving) {
+
+        boolean isReady() {
+            return health == Health.READY;
+        }
+
+        boolean stays() {
+            return !isLeaving && health != Health.GONE;
+        }
+    }
+
+    /// What the leader should do.
+    sealed interface Step {}
+
+    /// Transfer leadership, because the leader is leaving.
+    record HandOver(String to) implements Step {}
+
+    /// Change the members to these.
+    ///
+    /// @param reason one clause for each member that is affected
+    record Change(List<String> voters, List<String> learners, String reason) implements Step {}
+
+    private AutopilotPlanner() {}
+
+    /// @param members the voters and learners, with the leader as a voter that is ready
+    /// @param applicants the other instances that have asked to join
+    /// @param target the number of voters to aim for
+    static Optional<Step> plan(
+            String leader, List<MemberState> members, List<String> applicants, int target) {
+        List<MemberState> best =
+                members.stream()
+                        .sorted(
+                                Comparator.comparing((MemberState it) -> !it.id.equals(leader))
+                                        .thenComparing(MemberState::health)
+                                        .thenComparing(MemberState::id))
+                        .toList();
+        List<MemberState> before = where(best, MemberState::votes);
+        if (!hasMajority(before)) {
+            return Optional.empty();
+        }
+        List<MemberState> heirs = where(before, it -> it.isReady() && it.stays());
+        if (before.getFirst().isLeaving && !heirs.isEmpty()) {
+            return Optional.of(new HandOver(heirs.getFirst().id));
+        }
+        List<MemberState> voters = voters(before, where(best, it -> !it.votes), target);
+        List<MemberState> learners =
+                where(best, it -> !it.votes && it.stays() && !voters.contains(it));
+        int room = Math.max(0, Cluster.MAX_INSTANCES - voters.size() - learners.size());
+        List<String> admitted = applicants.stream().limit(room).toList();
+        List<String> reasons =
+                Stream.concat(
+                                best.stream().flatMap(it -> reason(it, voters, learners).stream()),
+                                admitted.stream().map(id -> id + " joins"))
+                        .toList();
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Change(
+                                ids(voters).toList(),
+                                Stream.concat(ids(learners), admitted.stream()).toList(),
+                                String.join("; ", reasons)));
+    }
+
+    /// The next voters. The leader is the first of `before`, and always remains.
+    private static List<MemberState> voters(
+            List<MemberState> before, List<MemberState> learners, int target) {
+        MemberState leader = before.getFirst();
+        List<MemberState> next = new ArrayList<>(List.of(leader));
+        fill(next, target, where(before, MemberState::stays));
+        // A leaving leader has no heir at this point, so it takes one even beyond the target.
+        int states = Math.max(target, next.size() + (leader.isLeaving ? 1 : 0));
+        fill(next, states, where(learners, it -> it.isReady() && it.stays()));
+        // Only a voter that leaves on purpose shrinks the cluster. It may return otherwise.
+        fill(next, target, where(before, it -> !it.isLeaving));
+        if (learners.stream().anyMatch(it -> it.health == Health.UNSURE && it.stays())) {
+            fill(next, target, before); // leaving voters wait for that successor
+        }
+        if (!hasMajority(next)) {
+            // The leaving voters are about to stop. Without those that are down, the rest can go
+            // on.
+            next.removeIf(it -> it.health.compareTo(Health.DOWN) >= 0);
+        }
+        return hasMajority(next) ? next : before;
+    }
+
+    private static void fill(List<MemberState> voters, int size, List<MemberState> candidates) {
+        for (MemberState candidate : candidates) {
+            if (voters.size() < size && !voters.contains(candidate)) {
+                voters.add(candidate);
+            }
+        }
+    }
+
+    private static boolean hasMajority(List<MemberState> voters) {
+        return 2 * where(voters, MemberState::isReady).size() > voters.size();
+    }
+
+    private static Optional<String> reason(
+            MemberState member, List<MemberState> voters, List<MemberState> learners) {
+        if (voters.contains(member)) {
+            return member.votes ? Optional.empty() : Optional.of(member.id + " gets a vote");
+        }
+        if (learners.contains(member)) {
+            return Optional.empty();
+        }
+        if (member.isLeaving) {
+            return Optional.of(member.id + " leaves");
+        }
+        boolean isDown = member.health.compareTo(Health.DOWN) >= 0;
+        return Optional.of(
+                member.id
+                        + " is dropped, as "
+                        + (isDown ? "it does not answer" : "there are enough voters"));
+    }
+
+    private static List<MemberState> where(List<MemberState> states, Predicate<MemberState> test) {
+        return states.stream().filter(test).toList();
+    }
+
+    private static Stream<String> ids(List<MemberState> states) {
+        return states.stream().map(MemberState::id);
+    }
+}

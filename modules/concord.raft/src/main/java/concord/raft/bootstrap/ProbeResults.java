@@ -1,0 +1,100 @@
+package concord.raft.bootstrap;
+
+import concord.core.ConcordException;
+import concord.raft.message.ClusterProposal;
+import concord.raft.message.Handshake;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The replies of all discovered addresses to a request for their handshakes.
+///
+/// @param answers the handshakes, in the order of discovery
+/// @param silent the failure at each discovered address that has not replied
+public record ProbeResults(Map<Endpoint, Handshake> answers, List<String> silent) {
+
+    /// Asks all addresses at once, and waits until each has replied or failed.
+    ///
+    /// @param more other addresses, whose silence means nothing
+    public static ProbeResults take(
+            Collection<Endpoint> discovered,
+            Collection<Endpoint> more,
+            Links links,
+            Duration limit) {
+        Map<Endpoint, CompletableFuture<byte[]>> calls = new LinkedHashMap<>();
+        Stream.concat(discovered.stream(), more.stream())
+                .distinct()
+                .forEach(it -> calls.put(it, links.ask(it, PeerCall.HELLO, new byte[0], limit)));
+        ProbeResults results = new ProbeResults(new LinkedHashMap<>(), new ArrayList<>());
+        calls.forEach((place, call) -> {
+            try {
+                results.answers.put(place, Handshake.read(call.join()));
+            } catch (CompletionException | ConcordException e) {
+                if (discovered.contains(place)) {
+                    results.silent.add(PeerService.reason(e));
+                }
+            }
+        });
+        return results;
+    }
+
+    /// Whether a handshake matches.
+    public boolean has(Predicate<Handshake> test) {
+        return answers.values().stream().anyMatch(test);
+    }
+
+    /// Whether the cluster of an agreement exists.
+    boolean provesCluster(ClusterProposal agreed) {
+        return has(it -> it.isAdmitted() && it.cluster().equals(agreed.cluster()));
+    }
+
+    /// Whether only this member's cluster has a leader, and it has most of the members that were
+    /// found. The others are then left over from before a recovery.
+    boolean prevails(Handshake member) {
+        Map<Boolean, List<Handshake>> same =
+                answers.values().stream()
+                        .filter(it -> it.isAdmitted() && it.name().equals(member.name()))
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> it.cluster().equals(member.cluster())));
+        List<Handshake> strangers = same.getOrDefault(false, List.of());
+        return same.getOrDefault(true, List.of()).size() > strangers.size()
+                && strangers.stream().noneMatch(it -> it.problem().isEmpty());
+    }
+
+    /// The clusters of this name, each as its id and the address of one member.
+    List<String> clusters(String name) {
+        Map<String, String> found = new TreeMap<>();
+        answers.forEach((place, other) -> {
+            if (other.isAdmitted() && other.name().equals(name)) {
+                found.putIfAbsent(other.cluster(), other.cluster() + " at " + place);
+            }
+        });
+        return List.copyOf(found.values());
+    }
+
+    /// Whether this member has replied at its address.
+    boolean finds(Peer peer) {
+        Handshake there = answers.get(peer.address());
+        return there != null && there.node().equals(peer.id());
+    }
+
+    /// Whether all addresses have replied, and no handshake matches.
+    boolean rulesOut(Predicate<Handshake> test) {
+        return silent.isEmpty() && !has(test);
+    }
+}

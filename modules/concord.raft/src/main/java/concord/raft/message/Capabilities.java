@@ -1,0 +1,53 @@
+package concord.raft.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.spi.Machine;
+
+/// The capabilities that a member reports to the others.
+///
+/// @param commandFormat the newest command encoding that it reads, which also determines the
+///   formats of log entries and snapshots
+/// @param valueMaxBytes the largest value that it accepts, or [#UNBOUNDED]
+/// @param storeMaxBytes the size limit of its store, or [#UNBOUNDED]
+public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxBytes) {
+
+    /// No limit was reported.
+    public static final long UNBOUNDED = Long.MAX_VALUE;
+
+    /// Assumed for a member that reports nothing, like those of 0.1.0-SNAPSHOT.
+    public static final Capabilities UNREPORTED =
+            new Capabilities(Machine.FIRST_FORMAT, UNBOUNDED, UNBOUNDED);
+
+    /// The capabilities that both have in common.
+    public Capabilities and(Capabilities other) {
+        return new Capabilities(
+                Math.min(commandFormat, other.commandFormat),
+                Math.min(valueMaxBytes, other.valueMaxBytes),
+                Math.min(storeMaxBytes, other.storeMaxBytes));
+    }
+
+    /// A copy with another command format.
+    public Capabilities reading(int format) {
+        return format == commandFormat
+                ? this
+                : new Capabilities(format, valueMaxBytes, storeMaxBytes);
+    }
+
+    public void writeTo(ObjectNode object) {
+        object.put("commandFormat", commandFormat);
+        if (valueMaxBytes != UNBOUNDED) {
+            object.put("valueMaxBytes", valueMaxBytes);
+        }
+        if (storeMaxBytes != UNBOUNDED) {
+            object.put("storeMaxBytes", storeMaxBytes);
+        }
+    }
+
+    public static Capabilities read(JsonNode object) {
+        return new Capabilities(
+                object.path("commandFormat").asInt(Machine.FIRST_FORMAT),
+                object.path("valueMaxBytes").asLong(UNBOUNDED),
+                object.path("storeMaxBytes").asLong(UNBOUNDED));
+    }
+}

@@ -1,0 +1,174 @@
+package concord.raft.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.Concord;
+import concord.core.spi.PeerReport;
+import concord.raft.health.HealthReport;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A member's description of itself, sent to any caller.
+///
+/// @param node its name
+/// @param name `cluster.name`
+/// @param cluster the id of its cluster, or empty
+/// @param agreed the id of the cluster that it has agreed to form, or empty
+/// @param members the members of its cluster, as far as it knows
+/// @param membersAt the log index of that configuration, or [#NOWHERE] until it is known to be
+///   committed: a member that it omits may still be needed to commit it
+/// @param capabilities its capabilities
+/// @param version its Concord version; members of 0.1.0-SNAPSHOT report none
+/// @param time its wall-clock time; members of 0.1.0-SNAPSHOT report none
+/// @param autopilot whether it has `cluster.autopilot`
+/// @param problem why it has no leader; empty if it has one
+/// @param health whether it can serve
+public record Handshake(
+        String node,
+        String name,
+        String cluster,
+        String agreed,
+        List<Peer> members,
+        long membersAt,
+        Capabilities capabilities,
+        Optional<String> version,
+        Optional<Instant> time,
+        boolean autopilot,
+        String problem,
+        HealthReport health) {
+
+    /// Before every log entry.
+    public static final long NOWHERE = -1;
+
+    /// Copies the list.
+    public Handshake {
+        members = List.copyOf(members);
+    }
+
+    /// A handshake with the version and time of this process, but without capabilities.
+    public Handshake(
+            String node,
+            String name,
+            String cluster,
+            String agreed,
+            List<Peer> members,
+            long membersAt) {
+        this(
+                node,
+                name,
+                cluster,
+                agreed,
+                members,
+                membersAt,
+                Capabilities.UNREPORTED,
+                Optional.of(Concord.version()),
+                Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())),
+                false,
+                "",
+                HealthReport.UNREPORTED);
+    }
+
+    /// A copy with the given capabilities and health.
+    public Handshake with(Capabilities told, HealthReport fit) {
+        return new Handshake(
+                node, name, cluster, agreed, members, membersAt, told, version, time, autopilot,
+                problem, fit);
+    }
+
+    /// The copy that a member with `cluster.autopilot` sends.
+    public Handshake withAutopilot(String noLeader) {
+        return new Handshake(
+                node,
+                name,
+                cluster,
+                agreed,
+                members,
+                membersAt,
+                capabilities,
+                version,
+                time,
+                true,
+                noLeader,
+                health);
+    }
+
+    /// Whether it belongs to a cluster.
+    public boolean isMember() {
+        return !cluster.isEmpty();
+    }
+
+    /// Whether it knows its cluster's members. An instance that has only asked to join does not,
+    /// and is no proof that the cluster still exists.
+    public boolean isAdmitted() {
+        return isMember() && !(autopilot && members.isEmpty());
+    }
+
+    /// Whether the cluster that it belongs to has a member of this name.
+    public boolean knows(String id) {
+        return members.stream().anyMatch(peer -> peer.id().equals(id));
+    }
+
+    /// The member at its advertised address, or else at the address where it replied.
+    public Peer self(Endpoint answered) {
+        return members.stream()
+                .filter(peer -> peer.id().equals(node))
+                .findFirst()
+                .orElseGet(() -> new Peer(node, answered));
+    }
+
+    /// The sender's version and clock. It read its clock between the two local times, so only a
+    /// reading outside that interval proves an offset.
+    public PeerReport report(Instant asked, Instant answered) {
+        return new PeerReport(node, version, time.map(it -> outside(it, asked, answered)));
+    }
+
+    private static Duration outside(Instant time, Instant from, Instant to) {
+        if (time.isBefore(from)) {
+            return Duration.between(from, time);
+        }
+        return time.isAfter(to) ? Duration.between(to, time) : Duration.ZERO;
+    }
+
+    /// The wire form.
+    public byte[] encoded() {
+        ObjectNode object =
+                Json.object()
+                        .put("node", node)
+                        .put("name", name)
+                        .put("cluster", cluster)
+                        .put("agreed", agreed)
+                        .put("membersAt", membersAt);
+        capabilities.writeTo(object);
+        health.writeTo(object.putObject("fitness"));
+        version.ifPresent(it -> object.put("version", it));
+        time.ifPresent(it -> object.put("timeMillis", it.toEpochMilli()));
+        if (autopilot) {
+            object.put("autopilot", true).put("problem", problem);
+        }
+        Json.members(object, members);
+        return Json.bytes(object);
+    }
+
+    /// Parses the wire form.
+    public static Handshake read(byte[] bytes) {
+        JsonNode object = Json.read(bytes);
+        return new Handshake(
+                object.path("node").asText(),
+                object.path("name").asText(),
+                object.path("cluster").asText(),
+                object.path("agreed").asText(),
+                Json.members(object),
+                object.path("membersAt").asLong(NOWHERE),
+                Capabilities.read(object),
+                Optional.ofNullable(object.path("version").textValue()),
+                Optional.ofNullable(object.get("timeMillis"))
+                        .map(it -> Instant.ofEpochMilli(it.asLong())),
+                object.path("autopilot").asBoolean(),
+                object.path("problem").asText(),
+                HealthReport.read(object.path("fitness")));
+    }
+}

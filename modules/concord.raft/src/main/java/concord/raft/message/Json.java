@@ -1,0 +1,92 @@
+package concord.raft.message;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.ConcordException;
+import concord.core.request.Seat;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/// JSON for infrequent messages between members, which keeps them readable in a network trace.
+public final class Json {
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private Json() {}
+
+    /// A new object.
+    public static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    /// Parses an object.
+    ///
+    /// @throws ConcordException.Damaged if the bytes are not a JSON object
+    public static JsonNode read(byte[] bytes) {
+        try {
+            JsonNode node = MAPPER.readTree(bytes);
+            if (node != null && node.isObject()) {
+                return node;
+            }
+        } catch (IOException e) {
+            // refused below
+        }
+        throw new ConcordException.Damaged(
+                "not a JSON object: " + new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    /// The bytes of an object.
+    public static byte[] bytes(JsonNode node) {
+        try {
+            return MAPPER.writeValueAsBytes(node);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// Puts a list of members into an object.
+    public static void members(ObjectNode object, Collection<Peer> members) {
+        ArrayNode array = object.putArray("members");
+        members.forEach(peer ->
+                array.addObject().put("id", peer.id()).put("address", peer.address().toString()));
+    }
+
+    /// The members that an object lists.
+    public static List<Peer> members(JsonNode object) {
+        List<Peer> members = new ArrayList<>();
+        object.path("members")
+                .forEach(node ->
+                        members.add(
+                                new Peer(
+                                        node.path("id").asText(),
+                                        Endpoint.parse(
+                                                "a list of members",
+                                                node.path("address").asText()))));
+        return members;
+    }
+
+    /// The wire form of a seat.
+    public static ObjectNode seat(Seat seat) {
+        return object().put("number", seat.number())
+                .put("name", seat.name())
+                .put("address", seat.address())
+                .put("votes", seat.votes());
+    }
+
+    /// Parses the wire form of a seat.
+    public static Seat seat(JsonNode json) {
+        return new Seat(
+                json.path("number").asLong(),
+                json.path("name").asText(),
+                json.path("address").asText(),
+                json.path("votes").asBoolean());
+    }
+}

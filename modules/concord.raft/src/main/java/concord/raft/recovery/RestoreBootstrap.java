@@ -1,0 +1,230 @@
+package concord.raft.recovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.raft.bootstrap.Waiting;
+import concord.raft.discovery.Discovery;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.RestoredDirectory;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Json;
+import concord.raft.message.RestoreState;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Gives members that were restored separately a cluster id that no earlier restore has had, even
+/// one of the same file with the same token.
+///
+/// Each waiting member backs one of them, and the one that a majority backs chooses a random id. A
+/// later member enters only after a majority has stored its ticket. Two majorities overlap, so each
+/// name enters once: a member that is restored again never returns to the cluster that it has voted
+/// in. A directory enters one cluster, and Raft still needs a majority of all members, so lost
+/// backing can at worst strand a founder.
+public final class RestoreBootstrap {
+
+    /// The step of [PeerCall#FORM] that asks for a member's [RestoreState].
+    public static final String STEP = "reunite";
+
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+    private static final long PAUSE_MILLIS = 50;
+
+    /// How long a silent member stays backed, since it may just have chosen an id.
+    private static final long LOYAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// @param backed the ticket of the member that it backs
+    private record Reply(RestoreState from, String backed) {}
+
+    private final Peer self;
+    private final DataDirectory directory;
+    private final Links links;
+    private final Set<String> obstacles = new TreeSet<>();
+    private volatile RestoreState own;
+    private volatile String backed = "";
+    private long backedNanos = System.nanoTime() - LOYAL_NANOS;
+
+    /// The ticket is drawn here and not in the restore, whose directory may be copied.
+    public RestoreBootstrap(Peer self, DataDirectory directory, Links links) throws IOException {
+        this.self = self;
+        this.directory = directory;
+        this.links = links;
+        boolean waits = RestoredDirectory.awaitsId(directory);
+        String id = directory.cluster().map(ClusterId::toString).orElse("");
+        this.own =
+                RestoredDirectory.note(directory)
+                        .map(RestoreState::read)
+                        .filter(it -> waits || it.cluster().equals(id))
+                        .orElseGet(() -> RestoreState.of(self.id(), waits ? id : ""));
+        if (waits) {
+            keep(own);
+        }
+    }
+
+    /// Returns the id of the directory's cluster. A restored directory first waits for it.
+    ///
+    /// @throws ConcordException.OpenFailed at the limit of `waiting`
+    public ClusterId await(ClusterId stored, Discovery discovery, Waiting waiting)
+            throws IOException {
+        if (!RestoredDirectory.awaitsId(directory)) {
+            return stored;
+        }
+        List<Peer> members = RestoredDirectory.members(directory.group(stored));
+        int majority = members.size() / 2 + 1;
+        while (own.isWaiting()) {
+            Set<Endpoint> places = new HashSet<>(discovery.endpoints());
+            members.forEach(it -> places.add(it.address()));
+            places.remove(self.address());
+            step(places, majority);
+            if (own.isWaiting()) {
+                waiting.say(
+                        ("Waiting for %s of the %s restored members to agree on their cluster.%s"
+                                        + " Restore and start them all. If the cluster already runs, remove this member there and add it with an empty directory. If it has lost its majority, use concord cluster recover.")
+                                .formatted(majority, members.size(), String.join("", obstacles)));
+                waiting.requireTime();
+                pause();
+            }
+        }
+        ClusterId id = ClusterId.parse(own.cluster());
+        RestoredDirectory.install(directory, id);
+        return id;
+    }
+
+    private void step(Set<Endpoint> places, int majority) throws IOException {
+        List<Reply> replies = ask(places, "");
+        List<RestoreState> entered =
+                replies.stream().map(Reply::from).filter(it -> !it.isWaiting()).toList();
+        for (RestoreState other : entered) {
+            String id = other.cluster();
+            boolean isFounder = other.knows(own) && other.founders().contains(self.id());
+            boolean runs =
+                    entered.stream().filter(it -> it.cluster().equals(id)).count() >= majority;
+            if (isFounder || (runs && enlist(places, id) >= majority)) {
+                keep(own.following(other.with(own)));
+                return;
+            }
+        }
+        List<Reply> free = replies.stream().filter(it -> it.from.isWaiting()).toList();
+        back(free);
+        long backers = 1 + free.stream().filter(it -> it.backed.equals(backed)).count();
+        if (backed.equals(own.ticket()) && backers >= majority) {
+            keep(free.stream().map(Reply::from).reduce(own, RestoreState::with).founding());
+        }
+    }
+
+    /// Returns how many members of a cluster have stored this member's ticket.
+    private long enlist(Set<Endpoint> places, String cluster) {
+        return ask(places, cluster).stream()
+                .filter(it -> it.from.cluster().equals(cluster) && it.from.knows(own))
+                .count();
+    }
+
+    /// Backs the lowest name, but stays with another member for as long as that backs itself.
+    private void back(List<Reply> free) {
+        long now = System.nanoTime();
+        Optional<Reply> chosen =
+                free.stream().filter(it -> it.from.ticket().equals(backed)).findAny();
+        if (chosen.isEmpty() && !backed.equals(own.ticket()) && now - backedNanos < LOYAL_NANOS) {
+            return;
+        }
+        backedNanos = now;
+        if (chosen.isEmpty() || !chosen.get().backed.equals(backed)) {
+            backed =
+                    Stream.concat(Stream.of(own), free.stream().map(Reply::from))
+                            .min(Comparator.comparing(RestoreState::node))
+                            .orElseThrow()
+                            .ticket();
+        }
+    }
+
+    /// Returns one reply for each other member that this one may be in a cluster with.
+    ///
+    /// @param cluster the id of the cluster whose members are to store this one's ticket, or empty
+    private List<Reply> ask(Set<Endpoint> places, String cluster) {
+        byte[] request = Json.bytes(own.json().put("do", STEP).put("enters", cluster));
+        List<CompletableFuture<byte[]>> calls =
+                places.stream()
+                        .map(it -> links.ask(it, PeerCall.FORM, request, CALL_LIMIT))
+                        .toList();
+        Map<String, Reply> replies = new TreeMap<>();
+        obstacles.clear();
+        for (CompletableFuture<byte[]> call : calls) {
+            try {
+                JsonNode json = Json.read(call.join());
+                RestoreState other = RestoreState.read(json);
+                if (!other.seed().equals(own.seed())) {
+                    obstacles.add(
+                            " "
+                                    + other.node()
+                                    + " was not restored with the same file, members, token and release.");
+                } else if (other.excludes(own)) {
+                    obstacles.add(
+                            " "
+                                    + other.node()
+                                    + " is in a cluster that already had a member "
+                                    + self.id()
+                                    + ".");
+                } else if (!other.node().equals(self.id())) {
+                    replies.put(other.node(), new Reply(other, json.path("backs").asText()));
+                }
+            } catch (CompletionException | ConcordException e) {
+                obstacles.add(" " + PeerService.reason(e) + ".");
+            }
+        }
+        return List.copyOf(replies.values());
+    }
+
+    /// Handles [#STEP].
+    public synchronized byte[] answer(JsonNode request) throws IOException {
+        if (!own.isWaiting() && own.cluster().equals(request.path("enters").asText())) {
+            keep(own.with(RestoreState.read(request)));
+        }
+        return Json.bytes(own.json().put("backs", backed));
+    }
+
+    /// Spends the ticket of a member that is removed before it has entered. Another may be added
+    /// under its name, and a restored directory must not take that one's vote.
+    public synchronized void membersChanged(RaftConfiguration applied) throws IOException {
+        for (RaftPeer before : applied.getPreviousPeers()) {
+            String name = before.getId().toString();
+            if (!own.seed().isEmpty()
+                    && !applied.getCurrentPeers().contains(before)
+                    && !own.tickets().containsKey(name)
+                    && own.tickets().size() < Cluster.MAX_INSTANCES) {
+                keep(own.with(RestoreState.of(name, own.seed())));
+            }
+        }
+    }
+
+    private void keep(RestoreState next) throws IOException {
+        RestoredDirectory.keepNote(directory, next.json());
+        own = next;
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(PAUSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.OpenFailed("interrupted while forming a cluster", e);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package concord.raft.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.raft.health.HealthReport;
+import concord.raft.message.Capabilities;
+import concord.raft.message.Handshake;
+import concord.raft.message.Json;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.PeerCall;
+import concord.testkit.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The newest format that all members read, and the smallest of their limits.
+class CommonCapabilitiesTest {
+
+    private static final Capabilities OWN = new Capabilities(6, 1000, 5000);
+
+    private final AtomicInteger reached = new AtomicInteger();
+    private final CommonCapabilities common = new CommonCapabilities("n1", OWN, reached::get);
+
+    @Test
+    void aStandaloneMemberSendsNoRequests() {
+        common.members(List.of("n1"));
+        assertEquals(OWN, common.now());
+    }
+
+    @Test
+    void beforeTheMembersAreKnownOnlyTheFirstFormatIs() {
+        assertEquals(new Capabilities(4, 1000, 5000), common.now());
+        common.heard("n2", new Capabilities(5, 900, 5000));
+        assertEquals(new Capabilities(4, 1000, 5000), common.now());
+    }
+
+    @Test
+    void aMemberThatWasNotHeardReadsTheFirstFormatAndNamesNoLimits() {
+        common.members(List.of("n1", "n2", "n3"));
+        common.heard("n2", new Capabilities(5, 900, 7000));
+        assertEquals(new Capabilities(4, 900, 5000), common.now());
+        common.heard("n3", new Capabilities(7, 2000, 4000));
+        assertEquals(new Capabilities(5, 900, 4000), common.now());
+    }
+
+    @Test
+    void aMembersLatestReportAppliesUntilItIsRemoved() {
+        common.members(List.of("n1", "n2"));
+        common.heard("n2", new Capabilities(5, 900, 5000));
+        common.heard("n2", new Capabilities(6, 800, 5000));
+        assertEquals(new Capabilities(6, 800, 5000), common.now());
+        common.members(List.of("n1"));
+        assertEquals(OWN, common.now());
+    }
+
+    @Test
+    void oneThatIsAboutToBeAddedCountsFromTheMomentThatItIs() {
+        common.members(List.of("n1"));
+        common.heard("n2", new Capabilities(6, 900, 4000));
+        assertEquals(OWN, common.now());
+        common.members(List.of("n1", "n2"));
+        assertEquals(new Capabilities(6, 900, 4000), common.now());
+    }
+
+    @Test
+    void theFormatNeverDecreasesAndAMemberThatCannotReadItIsNotAdded() {
+        common.members(List.of("n1", "n2"));
+        common.heard("n2", new Capabilities(5, 900, 5000));
+        common.heard("n2", Capabilities.UNREPORTED);
+        assertEquals(new Capabilities(5, 1000, 5000), common.now());
+        String refusal =
+                refusal(
+                        () -> common.requireReads("n3", Capabilities.UNREPORTED),
+                        "INVALID_REQUEST");
+        assertTrue(refusal.startsWith("n3 reads command formats up to 4"), refusal);
+    }
+
+    @Test
+    void everyMemberIsAssumedToReadTheFormatOfTheLog() {
+        reached.set(5);
+        assertEquals(5, common.now().commandFormat());
+        common.requireRead(5);
+        common.members(List.of("n1", "n2", "n3"));
+        assertEquals(5, common.now().commandFormat());
+        common.heard("n3", OWN);
+        String refusal = refusal(() -> common.requireRead(6), "CLUSTER_UNAVAILABLE");
+        assertTrue(
+                refusal.contains(
+                        "command format 6, but support for it is not yet confirmed by n2."),
+                refusal);
+    }
+
+    @Test
+    void aReportIsAwaitedOnlyWhileItHoldsTheFormatBack() {
+        common.members(List.of("n1", "n2", "n3"));
+        common.heard("n2", OWN);
+        assertFalse(common.awaits("n2"));
+        assertTrue(common.awaits("n3"));
+        reached.set(OWN.commandFormat());
+        assertFalse(common.awaits("n3"));
+    }
+
+    private static String refusal(Executable call, String code) {
+        var refusal = assertThrows(ConcordException.class, call);
+        assertEquals(code, refusal.code().name());
+        return String.valueOf(refusal.getMessage());
+    }
+
+    @Test
+    void anOpeningMemberLimitsOnlyWhatItCouldNotReceive() {
+        var large =
+                new CommonCapabilities("n1", new Capabilities(6, 64L << 20, 5000), reached::get);
+        large.members(List.of("n1", "n2"));
+        large.heard(
+                new Handshake("n2", "test", "", "", List.of(), 3)
+                        .with(
+                                new Capabilities(6, 10, 10),
+                                new HealthReport("p", true, "", false, 0, 0)));
+        assertEquals(
+                new Capabilities(6, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
+    }
+
+    @Test
+    void anIntroductionCarriesThemAndOneOfTheFirstReleaseNone() {
+        Handshake told = new Handshake("n1", "test", "", "", List.of(), 3);
+        assertEquals(Capabilities.UNREPORTED, told.capabilities());
+        Handshake whole = told.with(OWN, new HealthReport("p", true, "full", true, 7, 9));
+        assertEquals(whole, Handshake.read(whole.encoded()));
+        byte[] first = Json.bytes(Json.object().put("node", "n1").put("name", "test"));
+        assertEquals(Capabilities.UNREPORTED, Handshake.read(first).capabilities());
+        assertEquals(HealthReport.UNREPORTED, Handshake.read(first).fitness());
+    }
+
+    @Test
+    void aMemberReportsTheLimitsOfItsSettings(@TempDir Path directory) {
+        try (TestCluster cluster =
+                        TestCluster.of(1)
+                                .set(Settings.VALUE_MAX_BYTES.name(), "3MiB")
+                                .start(directory);
+                Links links = new Links("stranger", () -> "", null, 1 << 20)) {
+            Endpoint address = Endpoint.parse("a member", cluster.address("n1"));
+            Handshake told =
+                    Handshake.read(
+                            links.ask(address, PeerCall.HELLO, new byte[0], Duration.ofSeconds(5))
+                                    .join());
+            assertEquals(
+                    new Capabilities(7, 3 << 20, Settings.STORE_MAX_BYTES.defaultValue()),
+                    told.capabilities());
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package concord.raft.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.raft.message.Handshake;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProbeResultsTest {
+    private static Handshake member(String cluster, String problem) {
+        return new Handshake(
+                        "n",
+                        "test",
+                        cluster,
+                        "",
+                        List.of(new Peer("n", new Endpoint("127.0.0.1", 1))),
+                        0)
+                .withAutopilot(problem);
+    }
+
+    private static boolean firstPrevails(Handshake... found) {
+        Map<Endpoint, Handshake> answers = new HashMap<>();
+        for (Handshake each : found) {
+            answers.put(new Endpoint("127.0.0.1", answers.size() + 1), each);
+        }
+        return new ProbeResults(answers, List.of()).prevails(found[0]);
+    }
+
+    @Test
+    void aLeftoverMemberBlocksNoJoin() {
+        assertTrue(firstPrevails(member("new", ""), member("new", ""), member("old", "no leader")));
+    }
+
+    @Test
+    void aStrangerDoesNotPrevailDuringAnElection() {
+        assertFalse(
+                firstPrevails(
+                        member("other", ""),
+                        member("own", "no leader"),
+                        member("own", "no leader")));
+    }
+
+    @Test
+    void neitherOfTwoWorkingClustersPrevails() {
+        assertFalse(firstPrevails(member("one", ""), member("one", ""), member("other", "")));
+    }
+}
