@@ -1,30 +1,33 @@
 package concord.raft;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Cluster;
+import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.raft.autopilot.JoinRequester;
-import concord.raft.bootstrap.Participant;
+import concord.core.spi.Event;
 import concord.raft.commit.LogEntry;
 import concord.raft.disk.RepairAdvice;
-import concord.raft.members.Divergence;
-import concord.raft.members.RaftCluster;
-import concord.raft.message.ClusterId;
+import concord.raft.health.HealthReport;
+import concord.raft.health.Watchdog;
+import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
-import concord.raft.message.Json;
-import concord.raft.net.Followers;
+import concord.raft.message.Message;
+import concord.raft.message.MessageCodec;
+import concord.raft.message.Reply;
+import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.Request;
 import concord.raft.read.ReadBarrier;
-import concord.raft.recovery.RestoreBootstrap;
 import concord.raft.server.Membership;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,25 +39,13 @@ final class PeerRequestHandler implements PeerService.Handler {
 
     private final ClusterMode mode;
     private final String node;
-    private final String cluster;
-    private final Participant participant;
-    private final Followers followers;
-    private final RaftMode.Components member;
+    private final EngineParts parts;
+    private final String process = UUID.randomUUID().toString();
 
-    /// @param cluster the value of `cluster.name`
-    PeerRequestHandler(
-            ClusterMode mode,
-            String node,
-            String cluster,
-            Participant participant,
-            Followers followers,
-            RaftMode.Components member) {
+    PeerRequestHandler(ClusterMode mode, EngineParts parts) {
         this.mode = mode;
-        this.node = node;
-        this.cluster = cluster;
-        this.participant = participant;
-        this.followers = followers;
-        this.member = member;
+        this.node = parts.node;
+        this.parts = parts;
     }
 
     @Override
@@ -64,15 +55,15 @@ final class PeerRequestHandler implements PeerService.Handler {
                     new IllegalStateException(
                             node
                                     + " is in cluster "
-                                    + mode.id().map(ClusterId::toString).orElse("none")
+                                    + (mode.view.id().isEmpty() ? "none" : mode.view.id())
                                     + ", and "
                                     + request.from()
                                     + " in "
                                     + request.cluster()));
         }
         return switch (call) {
-            case HELLO -> done(mode.described(handshake()).encoded());
-            case FORM -> form(request);
+            case HELLO -> done(handshake().encoded());
+            case FORM -> done(MessageCodec.encode(receive(call, request)));
             case TERM -> term(request);
             case CLOCK -> clock();
             case READ_INDEX ->
@@ -84,39 +75,55 @@ final class PeerRequestHandler implements PeerService.Handler {
                                     it.readIndex(
                                             request.from(),
                                             ByteBuffer.wrap(request.content()).getLong()));
-            case MANAGE -> manage(request.from(), Json.read(request.content()));
+            case MANAGE ->
+                    CompletableFuture.supplyAsync(
+                            () -> MessageCodec.encode(receive(call, request)),
+                            Thread::startVirtualThread);
             case STATE_HASH ->
-                    member.check()
+                    parts.check
                             .of(Long.parseLong(text(request.content())))
                             .thenApply(hash -> hash.getBytes(StandardCharsets.US_ASCII));
             case PROPOSE, QUESTIONS -> throw new IllegalArgumentException(call + " is a stream");
         };
     }
 
-    /// The handshake of this member.
     private Handshake handshake() {
-        Optional<ClusterId> own = mode.id();
-        if (own.isEmpty()) {
-            return participant.handshake();
-        }
-        Optional<RaftConfiguration> now = mode.raft().configuration();
+        Watchdog watchdog = parts.watchdog;
+        Optional<String> problem =
+                watchdog.problem()
+                        .or(mode.start.hasEntered() ? parts.disk::problem : parts.disk::probe);
+        var health =
+                new HealthReport(
+                        process,
+                        !mode.start.canServe(),
+                        problem.orElse(""),
+                        watchdog.isStalled(),
+                        watchdog.latencyMillis(),
+                        mode.status.committedIndex());
+        Handshake plain = mode.view.id().isEmpty() ? mode.participant.handshake() : asMember();
+        Handshake own = plain.with(parts.common.own(), health);
+        return parts.hasAutopilot ? own.withAutopilot(mode.noLeaderReason().orElse("")) : own;
+    }
+
+    private Handshake asMember() {
+        Optional<RaftConfiguration> now = mode.view.raft().configuration();
         List<Peer> members =
                 now.map(Membership::everyone).orElse(List.of()).stream()
                         .flatMap(peer -> Peer.of(peer).stream())
                         .toList();
         return new Handshake(
                 node,
-                cluster,
-                own.get().toString(),
+                mode.view.name(),
+                mode.view.id(),
                 "",
                 members,
                 now.map(RaftConfiguration::getLogEntryIndex)
-                        .filter(index -> index <= mode.committedIndex())
+                        .filter(index -> index <= mode.status.committedIndex())
                         .orElse(Handshake.NOWHERE));
     }
 
     private boolean isOfThisCluster(Request request) {
-        return !request.cluster().isEmpty() && request.cluster().equals(mode.idText());
+        return !request.cluster().isEmpty() && request.cluster().equals(mode.view.id());
     }
 
     /// Reports the current term. A member without a term cannot vouch that no newer one exists: it
@@ -128,7 +135,7 @@ final class PeerRequestHandler implements PeerService.Handler {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("this is " + node + ", not " + asked));
         }
-        long term = mode.raft().term();
+        long term = mode.view.raft().term();
         return term > 0
                 ? done(number(term))
                 : CompletableFuture.failedFuture(
@@ -137,101 +144,127 @@ final class PeerRequestHandler implements PeerService.Handler {
 
     /// Reports the log time, or fails if it is unknown: the wall clock is no substitute.
     private CompletionStage<byte[]> clock() {
-        return member.clock().isKnown()
-                ? done(member.clock().reading().encoded())
+        return parts.clock.isKnown()
+                ? done(parts.clock.reading().encoded())
                 : CompletableFuture.failedFuture(
                         new IllegalStateException(node + " does not know the log time"));
     }
 
     private CompletionStage<byte[]> readIndex(
             Request request, Function<ReadBarrier, CompletableFuture<Long>> round) {
-        if (mode.leads().isEmpty()) {
+        if (mode.view.leads().isEmpty()) {
             return notLeader();
         }
-        return round.apply(mode.readBarrier())
+        return round.apply(mode.barrier)
                 .thenApply(index -> {
-                    followers.awaits(request.from(), index);
+                    mode.followers.awaits(request.from(), index);
                     return number(index);
                 });
     }
 
-    private CompletionStage<byte[]> form(Request request) {
-        JsonNode step = Json.read(request.content());
-        boolean isReunion = step.path("do").asText().equals(RestoreBootstrap.STEP);
-        Optional<ClusterId> own = mode.id();
-        if (own.isPresent() && !isReunion) {
-            return step.path("cluster").asText().equals(own.get().toString())
-                    ? done(new byte[0])
-                    : CompletableFuture.failedFuture(
-                            new IllegalStateException(node + " is in another cluster"));
-        }
+    /// Blocks.
+    private Reply receive(PeerCall call, Request request) {
         try {
-            return done(
-                    isReunion
-                            ? mode.restore().answer(step)
-                            : participant.answer(request.from(), step));
+            Message message =
+                    MessageCodec.message(request.content())
+                            .filter(it -> it.call() == call)
+                            .orElseThrow(() ->
+                                    new ConcordException.InvalidRequest(
+                                            "unknown membership request"));
+            return handle(request.from(), message);
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
+            throw new CompletionException(e);
+        } catch (ConcordException e) {
+            if (call == PeerCall.FORM) {
+                throw e; // any reply would count as consent
+            }
+            return new Reply.Failed(e.code(), String.valueOf(e.getMessage()));
         }
     }
 
-    private CompletionStage<byte[]> manage(String from, JsonNode request) {
-        if (request.path("do").asText().equals("move")) {
-            return mode.announcer().heard(from, request);
-        }
-        if (request.path("do").asText().equals(Divergence.REQUEST)) {
-            member.observer().on(Divergence.read(from, request));
-            return done(new byte[0]);
-        }
-        if (request.path("do").asText().equals("stop")) {
-            try {
-                mode.directory().markDiverged(); // first: the stop ends a server's process
-            } catch (IOException e) {
-                System.getLogger("concord.raft")
-                        .log(
-                                System.Logger.Level.ERROR,
-                                "Cannot mark the data as wrong. Do not restart this member with it.",
-                                e);
+    private Reply handle(String from, Message message) throws IOException {
+        switch (message) {
+            case Message.Agree(ClusterProposal proposal) -> {
+                if (isOutside(proposal.cluster())) {
+                    mode.participant.agree(proposal);
+                }
             }
-            member.stop()
-                    .accept(
-                            "the state of this member differs from that of the majority at index "
-                                    + request.path("index").asLong()
-                                    + ". Keep a copy of its data directory for a report. "
-                                    + RepairAdvice.REBUILD);
-            return done(new byte[0]);
-        }
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        Thread.startVirtualThread(() -> {
-            try {
-                RaftCluster cluster =
-                        mode.entered()
-                                .orElseThrow(
-                                        () -> new IllegalStateException(node + " is starting"));
-                answer.complete(
-                        mode.autopilot()
-                                .filter(it ->
-                                        request.path("do").asText().equals(JoinRequester.REQUEST))
-                                .map(it -> it.answer(from, request))
-                                .orElseGet(() -> cluster.answer(request)));
-            } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+            case Message.Withdraw(ClusterProposal proposal) -> {
+                if (isOutside(proposal.cluster())) {
+                    mode.participant.forget(proposal);
+                }
             }
-        });
-        return answer;
+            case Message.Invite invite -> {
+                if (isOutside(invite.cluster())) {
+                    mode.participant.join(from, invite);
+                }
+            }
+            case Message.Diverged(Cluster.StateHashes states) ->
+                    parts.observer.on(
+                            new Event.Diverged(
+                                    from, states.index(), states.hashes(), states.odd()));
+            case Message.Stop(long index) -> stopDiverged(index);
+            case Message.Restored restored -> {
+                return mode.restore.answer(restored);
+            }
+            case Message.Move(Endpoint address) -> {
+                return mode.status.announcer().verify(new Peer(from, address));
+            }
+            case Message.JoinOrLeave(Endpoint address, boolean isLeaving) -> {
+                if (!parts.hasAutopilot && mode.view.isLeading()) {
+                    throw new ConcordException.InvalidRequest("cluster.autopilot is off");
+                }
+                return parts.hasAutopilot
+                        ? mode.requests.answer(new Peer(from, address), isLeaving)
+                        : new Reply.NotLeader();
+            }
+            case Message.ToLeader request -> {
+                return mode.start.hasEntered()
+                        ? mode.cluster().answer(request)
+                        : new Reply.NotLeader();
+            }
+        }
+        return new Reply.Received();
+    }
+
+    /// Whether this member is in no cluster yet. It refuses if it is in another than the named one.
+    private boolean isOutside(String cluster) {
+        String own = mode.view.id();
+        if (!own.isEmpty() && !own.equals(cluster)) {
+            throw new ConcordException.ConditionFailed(node + " is in another cluster");
+        }
+        return own.isEmpty();
+    }
+
+    private void stopDiverged(long index) {
+        try {
+            parts.directory.markDiverged(); // first: the stop ends a server's process
+        } catch (IOException e) {
+            System.getLogger("concord.raft")
+                    .log(
+                            System.Logger.Level.ERROR,
+                            "Cannot mark the data as wrong. Do not restart this member with it.",
+                            e);
+        }
+        String reason =
+                "the state of this member differs from that of the majority at index "
+                        + index
+                        + ". Keep a copy of its data directory for a report. "
+                        + RepairAdvice.REBUILD;
+        parts.failStop.fail(reason, new IllegalStateException(reason));
     }
 
     @Override
     public void propose(Request entry, Consumer<Throwable> broken) {
-        if (!isOfThisCluster(entry) || mode.leads().isEmpty()) {
+        if (!isOfThisCluster(entry) || mode.view.leads().isEmpty()) {
             broken.accept(new IllegalStateException(node + " is not the leader"));
         } else {
             if (!entry.traces().isEmpty()) {
                 LogEntry head = LogEntry.read(ByteBuffer.wrap(entry.content()));
-                member.steps().forwarded(head.origin(), entry.traces());
+                parts.steps.forwarded(head.origin(), entry.traces());
             }
-            mode.raft().submit(entry.content(), broken);
-            followers.awaits(entry.from(), mode.lastLogIndex());
+            mode.view.raft().submit(entry.content(), broken);
+            mode.followers.awaits(entry.from(), mode.lastLogIndex());
         }
     }
 
@@ -240,8 +273,8 @@ final class PeerRequestHandler implements PeerService.Handler {
     @Override
     public boolean isQuick(PeerCall call) {
         return switch (call) {
-            case QUESTIONS -> mode.entered().isPresent();
-            case PROPOSE -> mode.raft().isSettled();
+            case QUESTIONS -> mode.start.hasEntered();
+            case PROPOSE -> mode.view.raft().isSettled();
             default -> false;
         };
     }

@@ -5,54 +5,18 @@ import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
-import concord.core.spi.Observer;
-import concord.raft.apply.LogClock;
-import concord.raft.apply.LogMachine;
-import concord.raft.apply.StateCheck;
-import concord.raft.bootstrap.CommonCapabilities;
-import concord.raft.commit.GroupCommitter;
-import concord.raft.commit.TraceSteps;
-import concord.raft.disk.DiskGuard;
-import concord.raft.health.Watchdog;
-import concord.raft.read.AppliedIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
 
 /// The way Raft runs: standalone, or as a member of a networked cluster.
 interface RaftMode extends AutoCloseable {
 
-    /// The engine components that a mode uses.
-    ///
-    /// @param common the shared capabilities, which the mode keeps up to date
-    /// @param readCompleter completes waiting reads
-    /// @param heldBytes the memory that the data takes
-    /// @param stop stops the member, with the reason
-    record Components(
-            GroupCommitter committer,
-            LogMachine logMachine,
-            AppliedIndex applied,
-            StateCheck check,
-            TraceSteps steps,
-            LogClock clock,
-            Executor readCompleter,
-            Observer observer,
-            CommonCapabilities common,
-            Watchdog watchdog,
-            DiskGuard disk,
-            LongSupplier heldBytes,
-            Consumer<String> stop) {}
-
     /// The log directory, if this member already belongs to a cluster.
-    Optional<Path> segments();
+    Optional<Path> segments() throws IOException;
 
     /// Starts Raft. Blocks until a cluster is formed or joined.
     void start() throws IOException;
@@ -100,13 +64,8 @@ interface RaftMode extends AutoCloseable {
 
     // The rest concerns elections and other members, so a standalone member ignores it.
 
-    /// Called when [#start] has returned.
-    default void started() {}
-
     /// Waits until the member is ready to serve, or until startup should continue without a leader.
-    ///
-    /// @param stopped supplies the reason the member stopped, or null while it runs
-    default void awaitReady(Supplier<@Nullable String> stopped) {}
+    default void awaitReady() {}
 
     /// A reason not to be ready that leaves Raft working.
     default Optional<String> problem() {

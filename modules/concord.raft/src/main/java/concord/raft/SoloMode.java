@@ -55,16 +55,16 @@ final class SoloMode implements RaftMode {
     private final ClusterId id;
     private final boolean isNew;
     private final Cluster cluster;
-    private final Components member;
+    private final EngineParts parts;
     private final LogMachine machine;
     private final long entryMaxBytes;
     private volatile @Nullable SoloWriter writer;
     private long logEnd = -1;
     private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
 
-    SoloMode(Settings settings, DataDirectory directory, Components member) throws IOException {
-        this.member = member;
-        this.machine = member.logMachine();
+    SoloMode(Settings settings, DataDirectory directory, EngineParts parts) throws IOException {
+        this.parts = parts;
+        this.machine = parts.logMachine;
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         String node = settings.get(Settings.NODE_ID);
         // The address is unused now, but other members may be added later.
@@ -90,7 +90,7 @@ final class SoloMode implements RaftMode {
         if (!isNew) {
             new GroupFiles(directory, id).prepare(List.of(self));
         }
-        member.common().members(List.of(node));
+        parts.common.members(List.of(node));
     }
 
     @Override
@@ -146,15 +146,15 @@ final class SoloMode implements RaftMode {
                 new SoloWriter(
                         log,
                         machine,
-                        member.clock(),
-                        member.common().now().commandFormat(),
-                        member.observer());
+                        parts.clock,
+                        parts.common.now().commandFormat(),
+                        parts.observer);
         writer = started;
         machine.notifyTermIndexUpdated(log.term(), log.lastIndex());
-        member.clock().lead(log.term());
+        parts.clock.lead(log.term());
         machine.lastOrigin(self.id()).ifPresent(last -> beginSession(last.session()));
-        member.committer().connect(started);
-        member.observer().on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
+        parts.committer.connect(started);
+        parts.observer.on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
     }
 
     private RaftConfiguration requireAlone(Optional<RaftConfiguration> stored) {
@@ -219,15 +219,13 @@ final class SoloMode implements RaftMode {
     public void watchProgress() {
         SoloWriter now = writer;
         if (now != null) {
-            member.watchdog()
-                    .tick(
-                            Map.of(
-                                    Watchdog.Step.SYNC,
-                                    now.syncs(),
-                                    Watchdog.Step.APPLY,
-                                    Progress.towards(
-                                            lastLogIndex(),
-                                            machine.getLastAppliedTermIndex().getIndex())));
+            parts.watchdog.tick(
+                    Map.of(
+                            Watchdog.Step.SYNC,
+                            now.syncs(),
+                            Watchdog.Step.APPLY,
+                            Progress.towards(
+                                    lastLogIndex(), machine.getLastAppliedTermIndex().getIndex())));
         }
     }
 
@@ -256,7 +254,7 @@ final class SoloMode implements RaftMode {
     /// The whole log is applied before the first batch, so there is nothing to renumber.
     @Override
     public void beginSession(long known) {
-        member.committer().beginSession(known + 1);
+        parts.committer.beginSession(known + 1);
     }
 
     @Override

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 ///
 /// The leader's knowledge may be wrong. Every change is a joint configuration that majorities of
 /// the old and the new voters commit, so a wrong guess can cost availability but no write.
-final class AutopilotPlanner {
+public final class AutopilotPlanner {
 
     /// How a member responds to the leader, from best to worst.
-    enum Health {
+    public enum Health {
         /// It answers and is up to date. A learner has also reported that it can serve.
         READY,
         /// It has only just joined, fallen behind or fallen silent.
@@ -29,7 +29,7 @@ final class AutopilotPlanner {
     /// A member.
     ///
     /// @param isLeaving whether it has asked to leave
-    record MemberState(String id, boolean votes, Health health, boolean isLeaving) {
+    public record MemberState(String id, boolean votes, Health health, boolean isLeaving) {
 
         boolean isReady() {
             return health == Health.READY;
@@ -41,22 +41,23 @@ final class AutopilotPlanner {
     }
 
     /// What the leader should do.
-    sealed interface Step {}
+    public sealed interface Step {}
 
     /// Transfer leadership, because the leader is leaving.
-    record HandOver(String to) implements Step {}
+    public record HandOver(String to) implements Step {}
 
     /// Change the members to these.
     ///
     /// @param reason one clause for each member that is affected
-    record Change(List<String> voters, List<String> learners, String reason) implements Step {}
+    public record Change(List<String> voters, List<String> learners, String reason)
+            implements Step {}
 
     private AutopilotPlanner() {}
 
     /// @param members the voters and learners, with the leader as a voter that is ready
     /// @param applicants the other instances that have asked to join
     /// @param target the number of voters to aim for
-    static Optional<Step> plan(
+    public static Optional<Step> plan(
             String leader, List<MemberState> members, List<String> applicants, int target) {
         List<MemberState> best =
                 members.stream()
@@ -99,8 +100,8 @@ final class AutopilotPlanner {
         List<MemberState> next = new ArrayList<>(List.of(leader));
         fill(next, target, where(before, MemberState::stays));
         // A leaving leader has no heir at this point, so it takes one even beyond the target.
-        int states = Math.max(target, next.size() + (leader.isLeaving ? 1 : 0));
-        fill(next, states, where(learners, it -> it.isReady() && it.stays()));
+        int size = Math.max(target, next.size() + (leader.isLeaving ? 1 : 0));
+        fill(next, size, where(learners, it -> it.isReady() && it.stays()));
         // Only a voter that leaves on purpose shrinks the cluster. It may return otherwise.
         fill(next, target, where(before, it -> !it.isLeaving));
         if (learners.stream().anyMatch(it -> it.health == Health.UNSURE && it.stays())) {

@@ -1,95 +1,74 @@
 package concord.raft.bootstrap;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
-import concord.raft.bootstrap.Formation.Disk;
-import concord.raft.bootstrap.Formation.Outcome;
-import concord.raft.bootstrap.Formation.Rules;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
-import concord.raft.message.Json;
-import concord.raft.peer.Links;
+import concord.raft.message.Message;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// What this member has agreed to in a [Formation]: at most one cluster at a time, stored before it
 /// says so. Both its own steps and the requests of other members change it.
 public final class Participant {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    /// Storage for this member's agreement.
+    public interface Disk {
+        /// The stored agreement, if any.
+        Optional<ClusterProposal> formation() throws IOException;
 
-    private final Peer self;
-    private final String name;
-    private final Rules rules;
-    private final Links links;
-    private final Disk disk;
-    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    private @Nullable ClusterProposal agreement;
+        /// Stores an agreement durably.
+        void keepFormation(String text) throws IOException;
 
-    /// From a leader of an earlier release, which does not say [ClusterProposal#joinedAt].
-    private volatile @Nullable ClusterProposal invitation;
-
-    /// The last agreement that this member gave up because its proposer had vanished.
-    private volatile @Nullable ClusterProposal abandoned;
-
-    /// Whether a cluster has answered, so that this member must never form another.
-    private volatile boolean hasSeenCluster;
-
-    /// Reads the stored agreement.
-    public Participant(Peer self, Rules rules, Links links, Disk disk) throws IOException {
-        this.self = self;
-        this.name = rules.name();
-        this.rules = rules;
-        this.links = links;
-        this.disk = disk;
-        this.agreement = disk.formation().orElse(null);
+        /// Deletes the agreement durably.
+        void dropFormation() throws IOException;
     }
 
-    CompletableFuture<Outcome> outcome() {
+    private final Formation formation;
+    private final Peer self;
+    private final Disk disk;
+    private final BiConsumer<Peer, Message> notify;
+    private final CompletableFuture<ClusterProposal> outcome = new CompletableFuture<>();
+
+    // See Formation.State.
+    private @Nullable ClusterProposal agreed;
+    private @Nullable ClusterProposal invitation;
+    private @Nullable ClusterProposal abandoned;
+    private boolean hasSeenCluster;
+    private Duration unheard = Duration.ZERO;
+
+    /// Reads the stored agreement.
+    ///
+    /// @param notify sends a message that may be lost
+    Participant(Formation formation, Disk disk, BiConsumer<Peer, Message> notify)
+            throws IOException {
+        this.formation = formation;
+        this.self = formation.self();
+        this.disk = disk;
+        this.notify = notify;
+        this.agreed = disk.formation().orElse(null);
+    }
+
+    /// Completes with the cluster that this member enters.
+    CompletableFuture<ClusterProposal> outcome() {
         return outcome;
     }
 
-    @Nullable ClusterProposal invitation() {
-        return invitation;
-    }
-
-    @Nullable ClusterProposal abandoned() {
-        return abandoned;
-    }
-
-    boolean hasSeenCluster() {
-        return hasSeenCluster;
-    }
-
-    void sawCluster() {
-        hasSeenCluster = rules.autopilot();
-    }
-
-    /// Agrees to this member's own proposal, unless it has just agreed to another.
-    synchronized boolean propose(ClusterProposal own) throws IOException {
-        if (agreement != null || invitation != null) {
-            return false;
-        }
-        disk.keepFormation(own.text());
-        agreement = own;
-        return true;
-    }
-
-    void abandon(ClusterProposal agreed) throws IOException {
-        abandoned = agreed;
-        forget(agreed.cluster());
+    synchronized Formation.State state() {
+        return new Formation.State(agreed, invitation, abandoned, hasSeenCluster, unheard);
     }
 
     /// This member's handshake while it is not in a cluster.
     public synchronized Handshake handshake() {
-        ClusterProposal agreed = agreement;
         return new Handshake(
                 self.id(),
-                name,
+                formation.name(),
                 "",
                 agreed == null ? "" : agreed.cluster(),
                 agreed == null || agreed.isAdded() ? List.of(self) : agreed.members(),
@@ -98,173 +77,150 @@ public final class Participant {
 
     /// The initial members of a cluster, if this member was one of them.
     public synchronized List<Peer> founders(String cluster) {
-        ClusterProposal agreed = agreement;
         return agreed != null && agreed.cluster().equals(cluster) ? agreed.members() : List.of();
     }
 
     /// Whether a configuration is from before this member was added.
     public synchronized boolean precedesJoin(long index) {
-        ClusterProposal agreed = agreement;
         return agreed != null && index < agreed.joinedAt();
     }
 
     /// Whether a configuration is known to be the one that this member was added to, or a later
     /// one.
     public synchronized boolean followsJoin(long index) {
-        ClusterProposal agreed = agreement;
         return agreed != null
                 && agreed.joinedAt() != ClusterProposal.UNKNOWN
                 && index >= agreed.joinedAt();
     }
 
-    synchronized @Nullable ClusterProposal agreed() {
-        return agreement;
-    }
-
-    /// Takes up an agreement again whose proposer had only seemed gone, and has formed the cluster.
-    synchronized boolean resume(ProbeResults others) throws IOException {
-        ClusterProposal old = abandoned;
-        if (old == null || agreement != null || !others.provesCluster(old)) {
-            return false;
-        }
-        disk.keepFormation(old.text());
-        agreement = old;
-        abandoned = null;
-        return true;
-    }
-
-    synchronized void finish(ClusterProposal agreed) {
-        ClusterProposal now = agreement;
-        if (now != null && now.cluster().equals(agreed.cluster())) {
-            outcome.complete(new Outcome(agreed.cluster(), agreed.members()));
-        }
-    }
-
-    /// Handles a formation request from another member.
+    /// Decides the next action, and does its local part.
     ///
-    /// @throws ConcordException.ConditionFailed if this member does not agree, with the reason
-    public synchronized byte[] answer(String from, JsonNode step) throws IOException {
-        switch (step.path("do").asText()) {
-            case "agree" -> agree(ClusterProposal.read(step));
-            case "forget" -> forget(step.path("cluster").asText());
-            case "join" -> join(from, step);
-            default -> throw new ConcordException.InvalidRequest("unknown cluster formation step");
+    /// @param elapsed the time since the last step
+    /// @return empty if the outcome is known
+    synchronized Optional<Formation.Action> step(
+            Formation.State before, ProbeResults others, Duration elapsed, String newId)
+            throws IOException {
+        if (outcome.isDone()) {
+            return Optional.empty();
         }
-        return new byte[0];
-    }
-
-    private void agree(ClusterProposal proposed) throws IOException {
-        ClusterProposal now = agreement;
-        if (outcome.isDone() && (now == null || !now.cluster().equals(proposed.cluster()))) {
-            throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
-        }
-        if (rules.expected() == Formation.NEVER && now == null) {
-            throw new ConcordException.ConditionFailed(
-                    self.id() + " may only join an existing cluster (cluster.join-only)");
-        }
-        if (hasSeenCluster) {
-            throw new ConcordException.ConditionFailed(self.id() + " has seen another cluster");
-        }
-        if (!proposed.member(self.id()).map(self::equals).orElse(rules.autopilot())) {
-            throw new ConcordException.ConditionFailed(
-                    self.id()
-                            + " is reached at "
-                            + self.address()
-                            + ", not at the proposed address");
-        }
-        if (now != null && !now.coordinator().equals(proposed.coordinator())) {
-            boolean mayYield =
-                    now.coordinator().equals(self.id())
-                            && proposed.coordinator().compareTo(self.id()) < 0;
-            if (!mayYield) {
-                throw new ConcordException.ConditionFailed(
-                        self.id() + " has agreed to the cluster proposed by " + now.coordinator());
-            }
-            withdraw(now);
-        }
-        disk.keepFormation(proposed.text());
-        agreement = proposed;
-    }
-
-    /// Withdraws this member's uncommitted proposal from all members that may have agreed to it.
-    void withdraw(ClusterProposal mine) {
-        for (Peer peer : mine.members()) {
-            if (!peer.id().equals(self.id())) {
-                var unused =
-                        links.ask(
-                                peer.address(),
-                                PeerCall.FORM,
-                                Json.bytes(mine.json().put("do", "forget")),
-                                Formation.CALL_LIMIT);
+        String proposer = agreed == null ? "" : agreed.coordinator();
+        boolean isHeard =
+                !Objects.equals(agreed, before.agreed())
+                        || others.has(it -> it.node().equals(proposer));
+        unheard = isHeard ? Duration.ZERO : unheard.plus(elapsed);
+        hasSeenCluster |=
+                formation.autopilot()
+                        && others.has(it -> formation.isInCluster(it) && it.isAdmitted());
+        Formation.Action action = formation.next(before, state(), others, newId);
+        switch (action) {
+            case Formation.Wait ignored -> {}
+            case Formation.Fail(String reason) -> fail(reason);
+            case Formation.Propose own -> store(own.proposal());
+            case Formation.Enter(ClusterProposal committed) -> enter(committed);
+            case Formation.Forget() -> store(null);
+            case Formation.Abandon() -> {
+                abandoned = agreed;
+                store(null);
             }
         }
+        return Optional.of(action);
     }
 
-    synchronized void forget(String cluster) throws IOException {
-        ClusterProposal now = agreement;
-        if (now != null && now.cluster().equals(cluster) && !outcome.isDone()) {
-            disk.dropFormation();
-            agreement = null;
-        }
-    }
-
-    private void join(String from, JsonNode step) throws IOException {
-        String cluster = step.path("cluster").asText();
-        if (!step.path("name").asText().equals(name)) {
-            throw new ConcordException.ConditionFailed(
-                    self.id()
-                            + " is configured for cluster '"
-                            + name
-                            + "', not for '"
-                            + step.path("name").asText()
-                            + "'");
-        }
-        if (outcome.isDone() && !outcome.join().cluster().equals(cluster)) {
-            throw new ConcordException.ConditionFailed(self.id() + " is in another cluster");
-        }
-        ClusterProposal now = agreement;
-        if (now != null && !now.isAddedTo(cluster)) {
-            throw new ConcordException.ConditionFailed(
-                    self.id() + " has agreed to form another cluster");
-        }
-        ClusterProposal added =
-                new ClusterProposal(
-                        cluster,
-                        from,
-                        List.of(),
-                        step.path("joinedAt").asLong(ClusterProposal.UNKNOWN),
-                        step.path("term").asLong());
-        if (now == null && added.joinedAt() == ClusterProposal.UNKNOWN) {
-            invitation = added;
-        } else {
-            accept(added);
+    /// Enters this member's own proposal, to which all have agreed, unless it has been withdrawn.
+    synchronized void commit(ClusterProposal own) {
+        if (own.equals(agreed)) {
+            outcome.complete(own);
         }
     }
 
-    synchronized void accept(ClusterProposal added) throws IOException {
-        ClusterProposal now = agreement;
-        if (now == null) {
-            // Without this record the data directory would look like a standalone member's.
-            disk.keepFormation(added.text());
-            agreement = added;
-        } else if (!now.isAddedTo(added.cluster())) {
+    private void enter(ClusterProposal committed) throws IOException {
+        store(committed);
+        outcome.complete(committed);
+    }
+
+    private void store(@Nullable ClusterProposal next) throws IOException {
+        ClusterProposal old = agreed;
+        if (Objects.equals(old, next)) {
             return;
         }
-        LOG.log(
-                System.Logger.Level.INFO,
-                rules.autopilot()
-                        ? "Found cluster {0} through {1}."
-                        : "Added to cluster {0} by {1}.",
-                name,
-                added.coordinator());
-        outcome.complete(new Outcome(added.cluster(), List.of()));
+        if (next == null) {
+            disk.dropFormation();
+        } else {
+            disk.keepFormation(next.text());
+        }
+        agreed = next;
+        unheard = Duration.ZERO;
+        if (old != null && old.coordinator().equals(self.id())) {
+            old.members().stream()
+                    .filter(it -> !it.id().equals(self.id()))
+                    .forEach(it -> notify.accept(it, new Message.Withdraw(old)));
+        }
     }
 
-    void fail(String why) {
+    /// Handles [Message.Agree].
+    ///
+    /// @throws ConcordException.ConditionFailed if this member does not agree, with the reason
+    public synchronized void agree(ClusterProposal proposed) throws IOException {
+        if (outcome.isDone() && !proposed.equals(agreed)) {
+            throw refusal("is in another cluster");
+        } else if (formation.expected() == Formation.NEVER && agreed == null) {
+            throw refusal("may only join an existing cluster (cluster.join-only)");
+        } else if (hasSeenCluster) {
+            throw refusal("has seen another cluster");
+        } else if (!proposed.member(self.id()).map(self::equals).orElse(formation.autopilot())) {
+            throw refusal("is reached at " + self.address() + ", not at the proposed address");
+        } else if (agreed != null && !yields(agreed.coordinator(), proposed.coordinator())) {
+            throw refusal("has agreed to the cluster proposed by " + agreed.coordinator());
+        }
+        store(proposed);
+    }
+
+    private boolean yields(String proposer, String next) {
+        return proposer.equals(next)
+                || (proposer.equals(self.id()) && next.compareTo(proposer) < 0);
+    }
+
+    /// Handles [Message.Withdraw].
+    public synchronized void forget(ClusterProposal withdrawn) throws IOException {
+        if (withdrawn.equals(agreed) && !outcome.isDone()) {
+            store(null);
+        }
+    }
+
+    /// Handles [Message.Invite].
+    ///
+    /// @throws ConcordException.ConditionFailed if this member does not join, with the reason
+    public synchronized void join(String from, Message.Invite invite) throws IOException {
+        var added =
+                new ClusterProposal(
+                        invite.cluster(), from, List.of(), invite.joinedAt(), invite.term());
+        if (!invite.name().equals(formation.name())) {
+            throw refusal(
+                    "is configured for cluster '"
+                            + formation.name()
+                            + "', not for '"
+                            + invite.name()
+                            + "'");
+        } else if (outcome.isDone() && !outcome.join().cluster().equals(invite.cluster())) {
+            throw refusal("is in another cluster");
+        } else if (agreed != null && !agreed.isAddedTo(invite.cluster())) {
+            throw refusal("has agreed to form another cluster");
+        } else if (agreed == null && added.joinedAt() == ClusterProposal.UNKNOWN) {
+            invitation = added;
+        } else {
+            enter(Objects.requireNonNullElse(agreed, added));
+        }
+    }
+
+    private ConcordException refusal(String why) {
+        return new ConcordException.ConditionFailed(self.id() + " " + why);
+    }
+
+    private void fail(String why) {
         outcome.completeExceptionally(new ConcordException.OpenFailed(why));
     }
 
-    /// Aborts [Formation#await] because the member is closing.
+    /// Aborts [Bootstrap#await] because the member is closing.
     public void close() {
         fail("member " + self.id() + " was closed before it joined a cluster");
     }

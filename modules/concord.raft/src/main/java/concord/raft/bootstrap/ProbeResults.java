@@ -1,12 +1,10 @@
 package concord.raft.bootstrap;
 
-import concord.core.ConcordException;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,21 +33,28 @@ public record ProbeResults(Map<Endpoint, Handshake> answers, List<String> silent
             Collection<Endpoint> more,
             Links links,
             Duration limit) {
-        Map<Endpoint, CompletableFuture<byte[]>> calls = new LinkedHashMap<>();
+        Map<Endpoint, CompletableFuture<Handshake>> calls = new LinkedHashMap<>();
         Stream.concat(discovered.stream(), more.stream())
                 .distinct()
-                .forEach(it -> calls.put(it, links.ask(it, PeerCall.HELLO, new byte[0], limit)));
+                .forEach(it -> calls.put(it, Handshake.ask(links, it, limit)));
         ProbeResults results = new ProbeResults(new LinkedHashMap<>(), new ArrayList<>());
         calls.forEach((place, call) -> {
             try {
-                results.answers.put(place, Handshake.read(call.join()));
-            } catch (CompletionException | ConcordException e) {
+                results.answers.put(place, call.join());
+            } catch (CompletionException e) {
                 if (discovered.contains(place)) {
                     results.silent.add(PeerService.reason(e));
                 }
             }
         });
         return results;
+    }
+
+    /// A copy without the replies of a member.
+    ProbeResults without(String node) {
+        Map<Endpoint, Handshake> rest = new LinkedHashMap<>(answers);
+        rest.values().removeIf(it -> it.node().equals(node));
+        return new ProbeResults(rest, silent);
     }
 
     /// Whether a handshake matches.

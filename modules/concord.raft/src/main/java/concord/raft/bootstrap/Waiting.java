@@ -1,6 +1,7 @@
 package concord.raft.bootstrap;
 
 import concord.core.ConcordException;
+import concord.raft.peer.Timing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,6 +51,17 @@ public final class Waiting {
                             + limit.toMillis()
                             + " ms). "
                             + said);
+        }
+    }
+
+    /// Sleeps before the next attempt.
+    ///
+    /// @throws ConcordException.OpenFailed if the time is up, or after an interrupt
+    public void pause(Duration time) {
+        requireTime();
+        Timing.SYSTEM.sleep(time);
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ConcordException.OpenFailed("interrupted while forming a cluster");
         }
     }
 }

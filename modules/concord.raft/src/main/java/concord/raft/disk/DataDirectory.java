@@ -4,7 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.file.Sync;
 import concord.core.spi.ProcessLock;
-import concord.raft.bootstrap.Formation;
+import concord.raft.bootstrap.Participant;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import java.io.IOException;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
 /// | `diverged` | empty; the member's state has differed from the majority's |
 /// | `raft/` | Ratis' log, metadata and snapshots |
-/// | `restored/`, `restore` | see [RestoredDirectory] |
+/// | `restored/`, `reunion` | see [RestoredDirectory] |
 /// | `repaired/` | copies of log segments from before their torn tail was truncated |
 /// | `recovering/`, `replaced/` | see [GroupReplacement] |
-public final class DataDirectory implements AutoCloseable, Formation.Disk {
+public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     /// The version of the directory layout.
     public static final String FORMAT = "1";

@@ -1,18 +1,14 @@
 package concord.raft.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.ConcordException;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.discovery.Discovery;
-import concord.raft.message.ClusterId;
 import concord.raft.message.Handshake;
-import concord.raft.message.Json;
-import concord.raft.peer.Addresses;
+import concord.raft.message.Message;
+import concord.raft.message.Reply;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
 import concord.raft.server.Membership;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -21,20 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 
 /// Keeps the cluster informed of this member's address.
 ///
 /// The configuration in the log holds each member's address. A member started at a different
 /// address announces it to all members that it finds through the configuration and discovery. They
 /// verify the address and use it from then on, so a leader can be elected even if all members have
-/// moved. The leader then updates the configuration.
+/// moved. The leader's [Planner] then updates the configuration.
 ///
 /// A copied data directory looks like a move. So no member moves while another process answers
 /// under its name at the known address, and the second process stops.
@@ -60,11 +53,9 @@ public final class AddressAnnouncer {
     private final ClusterView view;
     private final Peer self;
     private final String setting;
-    private final Addresses addresses;
+    private final MemberHealth health;
     private final Discovery discovery;
-    private final Links links;
-    private final Duration timeout;
-    private final AtomicBoolean announcing = new AtomicBoolean();
+    private final BackgroundTask announcing = new BackgroundTask();
     private volatile Result result = Result.FINE;
 
     /// Where the leader reaches another process of this member; empty if it does not.
@@ -73,27 +64,17 @@ public final class AddressAnnouncer {
     /// Where another member reaches the leader, which may have moved too.
     private volatile Optional<Endpoint> leader = Optional.empty();
 
-    private long lastTick = System.nanoTime() - PROBE_INTERVAL_NANOS;
+    private long lastTick;
 
-    /// @param self this member, at its advertised address
-    /// @param setting the setting that determines that address
-    /// @param addresses the addresses of the other members
-    /// @param timeout the timeout for a reply
+    /// @param setting the setting that determines this member's address
     public AddressAnnouncer(
-            ClusterView view,
-            Peer self,
-            String setting,
-            Addresses addresses,
-            Discovery discovery,
-            Links links,
-            Duration timeout) {
+            ClusterView view, MemberHealth health, String setting, Discovery discovery) {
         this.view = view;
-        this.self = self;
+        this.health = health;
+        this.self = view.self;
         this.setting = setting;
-        this.addresses = addresses;
         this.discovery = discovery;
-        this.links = links;
-        this.timeout = timeout;
+        this.lastTick = view.timing.nanos() - PROBE_INTERVAL_NANOS;
     }
 
     /// Looks for another process of this member, before this one takes part in Raft. A sole voter
@@ -105,10 +86,10 @@ public final class AddressAnnouncer {
         Set<Endpoint> places = new LinkedHashSet<>(isSole ? discovery.endpoints() : Set.of());
         stored.find(self.id()).flatMap(Peer::of).map(Peer::address).ifPresent(places::add);
         places.remove(self.address());
-        ProbeResults.take(places, List.of(), links, ANSWER_LIMIT)
+        ProbeResults.take(places, List.of(), view.links, ANSWER_LIMIT)
                 .answers()
                 .forEach((place, other) -> {
-                    if (isMember(self.id(), other)) {
+                    if (view.isFrom(self.id(), other)) {
                         throw alreadyRunning(place.toString());
                     }
                 });
@@ -131,25 +112,16 @@ public final class AddressAnnouncer {
 
     /// Announces the address if needed. Called periodically by one thread.
     public void tick() {
-        long now = System.nanoTime();
+        long now = view.timing.nanos();
         if (now - lastTick < PROBE_INTERVAL_NANOS) {
             return;
         }
         lastTick = now;
-        boolean isServed = view.isLeading() || view.otherLeader().isPresent();
-        if ((isServed && isKnown()) || own().isEmpty()) {
+        if ((health.hasLeader() && isKnown()) || own().isEmpty()) {
             result = Result.FINE;
-        } else if (announcing.compareAndSet(false, true)) {
-            Thread.startVirtualThread(() -> {
-                try {
-                    setResult(announce());
-                    updateConfiguration();
-                } finally {
-                    announcing.set(false);
-                }
-            });
+        } else {
+            announcing.start(() -> setResult(announce()));
         }
-        updateConfiguration();
     }
 
     private void setResult(Result next) {
@@ -172,7 +144,7 @@ public final class AddressAnnouncer {
 
     private Optional<RaftPeer> own() {
         RaftPeerId id = RaftPeerId.valueOf(self.id());
-        return view.raft()
+        return view.raft
                 .configuration()
                 .map(it -> it.getPeer(id, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER));
     }
@@ -205,13 +177,9 @@ public final class AddressAnnouncer {
         others.forEach(peer -> places.add(peer.address()));
         leader.ifPresent(places::add);
         places.remove(self.address());
-        byte[] message =
-                Json.bytes(
-                        Json.object().put("do", "move").put("address", self.address().toString()));
-        List<CompletableFuture<byte[]>> calls =
-                places.stream()
-                        .map(place -> links.ask(place, PeerCall.MANAGE, message, ANSWER_LIMIT))
-                        .toList();
+        Message move = new Message.Move(self.address());
+        List<CompletableFuture<Reply>> calls =
+                places.stream().map(it -> move.send(view.links, it, ANSWER_LIMIT)).toList();
         List<Result> results = calls.stream().flatMap(call -> result(call).stream()).toList();
         if (!view.isLeading()) {
             return results.stream()
@@ -221,7 +189,7 @@ public final class AddressAnnouncer {
                     .orElse(Result.FINE);
         }
         if (others.isEmpty() || results.stream().anyMatch(it -> it.problem.isEmpty())) {
-            addresses.told(self);
+            view.addresses.told(self);
             return Result.FINE;
         }
         return results.stream()
@@ -230,29 +198,26 @@ public final class AddressAnnouncer {
                 .orElse(Result.FINE);
     }
 
-    /// Parses a reply. A follower of an older version neither verifies nor objects.
+    /// A follower of an older version neither verifies nor objects.
     ///
     /// @return empty if there is no reply
-    private Optional<Result> result(CompletableFuture<byte[]> call) {
+    private Optional<Result> result(CompletableFuture<Reply> call) {
         try {
-            JsonNode answer = Json.read(call.join());
-            if (answer.has("runningAt") && answer.path("leads").asBoolean()) {
-                runningAt = answer.path("runningAt").asText();
+            if (!(call.join() instanceof Reply.AddressCheck check)) {
+                return Optional.of(
+                        call.join() instanceof Reply.Failed
+                                ? new Result(OLDER_LEADER, true)
+                                : Result.FINE);
             }
-            if (answer.has("leader")) {
-                leader =
-                        Optional.of(
-                                Endpoint.parse(
-                                        "the leader's address", answer.path("leader").asText()));
-            }
-            String problem = answer.path("problem").asText();
+            check.runningAt()
+                    .filter(at -> check.leads())
+                    .ifPresent(at -> runningAt = at.toString());
+            check.leader().ifPresent(at -> leader = Optional.of(at));
             return Optional.of(
-                    answer.path("error").isObject()
-                            ? new Result(OLDER_LEADER, true)
-                            : new Result(
-                                    problem.isEmpty() ? "" : problem + advice(),
-                                    answer.path("leads").asBoolean()));
-        } catch (CompletionException | ConcordException e) {
+                    new Result(
+                            check.problem().isEmpty() ? "" : check.problem() + advice(),
+                            check.leads()));
+        } catch (CompletionException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot announce this member's address", e);
             return Optional.empty();
         }
@@ -265,106 +230,43 @@ public final class AddressAnnouncer {
                 + " raft.port)";
     }
 
-    /// Handles another member's address announcement.
-    public CompletionStage<byte[]> heard(String from, JsonNode message) {
-        Peer peer =
-                new Peer(
-                        from,
-                        Endpoint.parse("the address of " + from, message.path("address").asText()));
-        return links.ask(peer.address(), PeerCall.HELLO, new byte[0], timeout)
-                .handleAsync(
-                        (answer, failure) -> {
-                            String problem = problem(peer, answer, failure);
-                            ObjectNode reply = Json.object().put("problem", problem);
-                            view.otherLeader()
-                                    .ifPresent(it -> reply.put("leader", it.address().toString()));
-                            if (problem.isEmpty()) {
-                                otherProcess(peer, Handshake.read(answer))
-                                        .ifPresentOrElse(
-                                                at ->
-                                                        reply.put("runningAt", at.toString())
-                                                                .put(
-                                                                        "problem",
-                                                                        from
-                                                                                + " is already running at "
-                                                                                + at),
-                                                () -> move(peer));
-                            }
-                            return Json.bytes(reply.put("leads", view.leads().isPresent()));
-                        },
-                        Thread::startVirtualThread);
+    /// Handles [Message.Move]. Blocks.
+    public Reply verify(Peer moved) {
+        Handshake there;
+        try {
+            there = Handshake.ask(view.links, moved.address(), view.timeout).join();
+        } catch (CompletionException e) {
+            return reply(
+                    self.id() + " cannot reach that address (" + PeerService.reason(e) + ")",
+                    Optional.empty());
+        }
+        if (!view.isFrom(moved.id(), there)) {
+            return reply(
+                    self.id() + " reaches member " + there.node() + " there", Optional.empty());
+        }
+        Optional<Endpoint> twin = otherProcess(moved, there);
+        if (twin.isEmpty()) {
+            view.addresses.told(moved);
+        }
+        return reply(twin.map(at -> moved.id() + " is already running at " + at).orElse(""), twin);
     }
 
-    private void move(Peer peer) {
-        addresses.told(peer);
-        updateConfiguration();
+    private Reply reply(String problem, Optional<Endpoint> twin) {
+        return new Reply.AddressCheck(
+                problem, health.otherLeader().map(Peer::address), twin, view.leads().isPresent());
     }
 
     /// The known address of a member, if another process answers there. One process may have both.
     private Optional<Endpoint> otherProcess(Peer moved, Handshake claimant) {
-        return addresses
+        return view.addresses
                 .of(moved.id())
                 .filter(known -> !known.equals(moved.address()))
                 .filter(known ->
-                        ProbeResults.take(List.of(known), List.of(), links, OLD_ADDRESS_LIMIT)
+                        ProbeResults.take(List.of(known), List.of(), view.links, OLD_ADDRESS_LIMIT)
                                 .has(it ->
-                                        isMember(moved.id(), it)
+                                        view.isFrom(moved.id(), it)
                                                 && !it.health()
                                                         .process()
                                                         .equals(claimant.health().process())));
-    }
-
-    private boolean isMember(String id, Handshake other) {
-        return other.node().equals(id)
-                && other.cluster().equals(view.id().map(ClusterId::toString).orElse(""));
-    }
-
-    private String problem(Peer peer, byte[] answer, Throwable failure) {
-        if (failure != null) {
-            return self.id() + " cannot reach that address (" + failure.getMessage() + ")";
-        }
-        Handshake other = Handshake.read(answer);
-        return isMember(peer.id(), other)
-                ? ""
-                : self.id() + " reaches member " + other.node() + " there";
-    }
-
-    /// On the leader, updates the configuration with the members' current addresses.
-    private void updateConfiguration() {
-        Optional<RaftConfiguration> configuration = view.raft().settled();
-        if (view.leads().isEmpty() || configuration.isEmpty()) {
-            return;
-        }
-        Membership now = Membership.of(configuration.get());
-        Membership next = now.map(this::withCurrentAddress);
-        if (!addresses(now).equals(addresses(next))) {
-            var unused =
-                    view.raft()
-                            .change(now, next)
-                            .whenComplete((ignored, failure) -> {
-                                if (failure == null) {
-                                    LOG.log(
-                                            System.Logger.Level.INFO,
-                                            "Member addresses changed: {0}.",
-                                            addresses(next));
-                                } else {
-                                    LOG.log(
-                                            System.Logger.Level.DEBUG,
-                                            "cannot update member addresses",
-                                            failure);
-                                }
-                            });
-        }
-    }
-
-    private RaftPeer withCurrentAddress(RaftPeer peer) {
-        return addresses
-                .of(peer.getId().toString())
-                .map(address -> RaftPeer.newBuilder(peer).setAddress(address.toString()).build())
-                .orElse(peer);
-    }
-
-    private static List<String> addresses(Membership members) {
-        return members.all().stream().map(peer -> peer.getId() + "@" + peer.getAddress()).toList();
     }
 }

@@ -1,37 +1,148 @@
 package concord.raft.members;
 
+import concord.core.Settings;
+import concord.raft.apply.LogClock;
 import concord.raft.message.ClusterId;
 import concord.raft.message.Handshake;
-import concord.raft.peer.Leadership;
+import concord.raft.peer.Addresses;
+import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
+import concord.raft.peer.Timing;
+import concord.raft.server.Membership;
 import concord.raft.server.RaftMember;
+import concord.raft.server.RatisConfiguration;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.ratis.server.RaftConfiguration;
 
-/// This member's view of its cluster, for the tasks that monitor the other members.
-public interface ClusterView extends Leadership {
+/// This member's place in its cluster, as its own log and Ratis tell it, and its means to reach the
+/// others.
+public final class ClusterView {
 
-    /// The local Ratis server.
-    RaftMember raft();
+    final Peer self;
+    final String name;
+    final RaftMember raft;
+    final Links links;
+    final Addresses addresses;
+    final Timing timing;
 
-    /// The cluster id; empty until this member has joined.
-    Optional<ClusterId> id();
+    /// The longest election timeout, after which a member counts as unresponsive.
+    final Duration timeout;
+
+    private volatile String id = "";
+    private volatile boolean isLeading;
+    private volatile MemberView members;
+
+    public ClusterView(
+            Settings settings,
+            Peer self,
+            RaftMember raft,
+            Links links,
+            Addresses addresses,
+            Timing timing) {
+        this.self = self;
+        this.name = settings.get(Settings.CLUSTER_NAME);
+        this.raft = raft;
+        this.links = links;
+        this.addresses = addresses;
+        this.timing = timing;
+        this.timeout = RatisConfiguration.electionTimeoutMax(settings);
+        this.members = MemberView.of(self.id(), null, addresses);
+    }
+
+    /// This member, at its advertised address.
+    public Peer self() {
+        return self;
+    }
+
+    /// The value of `cluster.name`.
+    public String name() {
+        return name;
+    }
+
+    public RaftMember raft() {
+        return raft;
+    }
+
+    /// The cluster id; empty until this member has one.
+    public String id() {
+        return id;
+    }
+
+    /// Sets the cluster id.
+    public void identify(ClusterId joined) {
+        id = joined.toString();
+    }
+
+    /// See [concord.raft.peer.Leadership#isLeading].
+    public boolean isLeading() {
+        return isLeading;
+    }
+
+    /// See [concord.raft.peer.Leadership#leads].
+    public OptionalLong leads() {
+        return isLeading ? raft.leads() : OptionalLong.empty();
+    }
+
+    /// Begins to act as the leader, unless leadership is already lost.
+    public synchronized void lead(LogClock clock) {
+        OptionalLong term = raft.leads();
+        term.ifPresent(clock::lead);
+        isLeading = term.isPresent();
+    }
+
+    /// Stops acting as the leader.
+    public synchronized void follow() {
+        isLeading = false;
+    }
+
+    /// Every read needs these lists, so they are kept until the members or their addresses change.
+    public MemberView members() {
+        RaftConfiguration configuration = raft.configuration().orElse(null);
+        MemberView now = members;
+        if (!now.isOf(configuration, addresses)) {
+            now = MemberView.of(self.id(), configuration, addresses);
+            members = now;
+        }
+        return now;
+    }
 
     /// Whether the newest configuration has this member, as a voter or a learner.
-    boolean isMember();
+    public boolean isMember() {
+        return members().names().contains(self.id());
+    }
+
+    /// Whether a handshake is that of this cluster's member of some name.
+    boolean isFrom(String member, Handshake other) {
+        return other.node().equals(member) && other.cluster().equals(id);
+    }
 
     /// All other members, including joining and leaving ones.
-    List<Peer> others();
+    public List<Peer> others() {
+        return members().others();
+    }
 
     /// The other members that vote. Only they are asked while there is no leader, since requests
     /// between all of many learners would starve the election.
-    List<Peer> otherVoters();
+    List<Peer> otherVoters() {
+        return members().voters().stream()
+                .flatMap(half -> half.others().stream())
+                .distinct()
+                .toList();
+    }
 
     /// The member from which entries arrive. It may be unreachable from here.
-    Optional<Peer> heardLeader();
+    public Optional<Peer> heardLeader() {
+        return raft.leader().map(members().byName()::get);
+    }
 
-    /// Records another member's handshake.
-    ///
-    /// @return false if it came from an unexpected member or another cluster
-    boolean heard(Peer from, Handshake told);
+    /// Forgets the connections and addresses of members that are neither in an applied
+    /// configuration nor in the newest.
+    public void forgetDeparted(RaftConfiguration applied) {
+        List<String> names = Membership.names(Membership.everyone(applied));
+        links.retain(others().stream().map(Peer::address).toList());
+        addresses.retain(other -> names.contains(other) || members().names().contains(other));
+    }
 }

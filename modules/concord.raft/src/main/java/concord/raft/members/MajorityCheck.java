@@ -1,8 +1,8 @@
 package concord.raft.members;
 
 import concord.core.ConcordException;
-import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
+import concord.raft.peer.Timing;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 
@@ -26,18 +25,16 @@ final class MajorityCheck {
     /// How long to wait for members that are slow or behind.
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
-    private static final long PAUSE_NANOS = 10_000_000;
-
     private final ClusterView view;
-    private final Links links;
-    private final LeadershipTransfer followers;
+
+    private final MemberHealth health;
     private final Map<String, CompletableFuture<Long>> answers = new HashMap<>();
 
     /// Prepares one check, on the leader.
-    MajorityCheck(ClusterView view, Links links, LeadershipTransfer followers) {
+    MajorityCheck(ClusterView view, MemberHealth health) {
         this.view = view;
-        this.links = links;
-        this.followers = followers;
+
+        this.health = health;
     }
 
     /// A new member counts as running, because the change begins only when it has caught up.
@@ -45,21 +42,20 @@ final class MajorityCheck {
     /// @return the followers that were not found running
     /// @throws ConcordException.Unavailable if either majority is missing, with the reasons
     Set<String> require(Collection<RaftPeer> before, Collection<RaftPeer> after) {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (true) {
-            Map<String, String> absent = absent();
-            if (Stream.of(before, after).allMatch(voters -> hasMajority(voters, absent))) {
-                return absent.keySet();
-            }
-            if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
-                throw new ConcordException.Unavailable(
-                        "unhealthy cluster: "
-                                + String.join(", ", absent.values().stream().sorted().toList())
-                                + ", so this change would leave no majority; nothing was changed."
-                                + " Start, replace or remove the members that are down first");
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
+        return view.timing.retry(LIMIT, Timing.POLL, () -> check(before, after));
+    }
+
+    private Set<String> check(Collection<RaftPeer> before, Collection<RaftPeer> after) {
+        Map<String, String> absent = absent();
+        if (Stream.of(before, after).allMatch(voters -> hasMajority(voters, absent))) {
+            return absent.keySet();
         }
+
+        throw new ConcordException.Unavailable(
+                "unhealthy cluster: "
+                        + String.join(", ", absent.values().stream().sorted().toList())
+                        + ", so this change would leave no majority; nothing was changed."
+                        + " Start, replace or remove the members that are down first");
     }
 
     private static boolean hasMajority(Collection<RaftPeer> voters, Map<String, String> absent) {
@@ -82,10 +78,10 @@ final class MajorityCheck {
                         peer.id(),
                         (ignored, last) ->
                                 last == null || last.isCompletedExceptionally()
-                                        ? links.term(peer, LIMIT)
+                                        ? view.links.term(peer, LIMIT)
                                         : last);
         return answer.state() == Future.State.SUCCESS
-                ? followers.problem(peer.id())
-                : Optional.of(LeadershipTransfer.SILENT);
+                ? health.problem(peer.id())
+                : Optional.of(MemberHealth.SILENT);
     }
 }

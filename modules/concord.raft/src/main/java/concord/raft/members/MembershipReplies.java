@@ -7,7 +7,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 
 /// Awaits the reply of Ratis or another member to a membership request, and translates failures
 /// into errors for the caller.
@@ -61,7 +63,8 @@ final class MembershipReplies {
     private static ConcordException failure(String what, Throwable cause) {
         // Ratis puts stack traces into its messages.
         String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
-        return said.contains("current configuration") || said.contains("in progress")
+        return cause instanceof SetConfigurationException
+                        || cause instanceof ReconfigurationInProgressException
                 ? inProgress()
                 : new ConcordException.Unavailable(what + " failed: " + said, cause);
     }

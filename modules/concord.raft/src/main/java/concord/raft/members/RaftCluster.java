@@ -1,98 +1,59 @@
 package concord.raft.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Cluster;
 import concord.core.ConcordException;
-import concord.core.ErrorCode;
 import concord.core.Member;
 import concord.core.Role;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
 import concord.core.spi.PeerReport;
-import concord.raft.message.Json;
-import concord.raft.peer.Leadership;
-import concord.raft.peer.Links;
+import concord.raft.message.Message;
+import concord.raft.message.Reply;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
+import concord.raft.server.Membership;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Objects;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 
 /// The membership API of a cluster member. Requests run locally on the leader and are forwarded to
 /// it otherwise.
-public final class RaftCluster implements Cluster, PeerReport.Source {
+public record RaftCluster(
+        ClusterView view,
+        MemberHealth health,
+        MembershipController controller,
+        StateComparison states)
+        implements Cluster, PeerReport.Source {
 
     private static final Duration QUICK = Duration.ofSeconds(5);
-    private static final Duration LONG = Duration.ofMinutes(30);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    private final String node;
-    private final MemberChanges membership;
-    private final Reception reception;
-    private final Links links;
-    private final Leadership leadership;
-    private final PeerReport.Source reports;
-
-    public RaftCluster(
-            String node,
-            MemberChanges membership,
-            Reception reception,
-            Links links,
-            Leadership leadership,
-            PeerReport.Source reports) {
-        this.node = node;
-        this.membership = membership;
-        this.reception = reception;
-        this.links = links;
-        this.leadership = leadership;
-        this.reports = reports;
-    }
+    private static final Duration LONG = MembershipController.CHANGE_LIMIT;
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     @Override
     public List<PeerReport> peerReports() {
-        return reports.peerReports();
+        return health.peerReports();
     }
 
     @Override
     public Identity identity() {
-        return membership.identity();
+        return new Identity(view.name, view.id());
     }
 
     @Override
     public List<Member> members() {
-        List<Member> members = new ArrayList<>();
-        ask(Json.object().put("do", "members"), QUICK)
-                .path("members")
-                .forEach(it ->
-                        members.add(
-                                new Member(
-                                        it.path("id").asText(),
-                                        it.path("address").asText(),
-                                        Role.valueOf(it.path("role").asText()),
-                                        it.path("lag").asLong())));
-        return List.copyOf(members);
+        return ((Reply.Members) ask(new Message.ListMembers(), QUICK)).all();
     }
 
     @Override
     public void add(String id, String address) {
-        ask(addition(id, address), LONG);
-    }
-
-    private static ObjectNode addition(String id, String address) {
-        return Json.object().put("do", "add").put("id", id).put("address", address);
+        ask(new Message.Add(id, address, "", false), LONG);
     }
 
     @Override
     public void remove(String id) {
-        ask(Json.object().put("do", "remove").put("id", id), LONG);
+        ask(new Message.Remove(id), LONG);
     }
 
     @Override
@@ -100,150 +61,87 @@ public final class RaftCluster implements Cluster, PeerReport.Source {
         if (members().stream().noneMatch(member -> member.id().equals(id))) {
             throw new ConcordException.NotFound("there is no member " + id);
         }
-        ObjectNode request = addition(newId, address).put("replaces", id).put("atOnce", true);
         // The leader only adds if it is of an earlier release, or has fewer than three members.
-        if (!ask(request, LONG).path("replaced").asBoolean()) {
+        if (!ask(new Message.Add(newId, address, id, true), LONG).equals(new Reply.Added(true))) {
             remove(id);
         }
     }
 
     @Override
     public void transfer(String id) {
-        ask(Json.object().put("do", "transfer").put("id", id), QUICK.multipliedBy(3));
+        ask(new Message.Transfer(id), Duration.ofSeconds(20));
     }
 
     /// See [Seating#change].
     public void change(Seating.Change change, Seat seat) {
-        ask(Json.seat(seat).put("do", "seat").put("change", change.name()), LONG);
+        ask(new Message.ChangeSeat(change, seat), LONG);
     }
 
     @Override
     public StateHashes compareStates() {
-        JsonNode answer = ask(Json.object().put("do", "compare"), Duration.ofMinutes(2));
-        Map<String, String> hashes = new LinkedHashMap<>();
-        answer.path("hashes")
-                .properties()
-                .forEach(it -> hashes.put(it.getKey(), it.getValue().asText()));
-        return new StateHashes(answer.path("index").asLong(), hashes);
+        return ((Reply.Compared) ask(new Message.CompareStates(), Duration.ofMinutes(2))).states();
     }
 
     /// Runs a request on the current leader, following leader changes.
     ///
     /// @param limit the timeout of one attempt
-    private JsonNode ask(ObjectNode request, Duration limit) {
-        long waited = 0; // excludes time spent on members that turn out not to lead
-        while (true) {
-            Optional<JsonNode> answer = askOnce(request, limit);
-            if (answer.isPresent()) {
-                return answer.get();
+    private Reply ask(Message.ToLeader request, Duration limit) {
+        for (long pauses = QUICK.dividedBy(PAUSE); pauses >= 0; pauses--) {
+            Reply reply =
+                    health.otherLeader()
+                            .map(it -> forward(request, it, limit))
+                            .orElseGet(() -> answer(request));
+            if (reply instanceof Reply.Failed failed) {
+                throw failed.exception();
+            } else if (!(reply instanceof Reply.NotLeader)) {
+                return reply;
             }
-            if (waited > QUICK.toNanos()) {
-                throw new ConcordException.Unavailable(
-                        "there is no leader to list or change the members; nothing"
-                                + " was changed");
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
-            waited += PAUSE_NANOS;
+            view.timing.sleep(PAUSE);
         }
+        throw new ConcordException.Unavailable(
+                "there is no leader to list or change the members; nothing was changed");
     }
 
-    /// @return empty if there is currently no leader
-    private Optional<JsonNode> askOnce(ObjectNode request, Duration limit) {
-        if (leadership.leads().isPresent()) {
-            return carryOut(request);
-        }
-        Optional<Peer> leader = leadership.otherLeader();
-        if (leader.isEmpty()) {
-            return Optional.empty();
-        }
+    private Reply forward(Message request, Peer leader, Duration limit) {
         try {
-            JsonNode answer =
-                    Json.read(
-                            links.ask(
-                                            leader.get().address(),
-                                            PeerCall.MANAGE,
-                                            Json.bytes(request),
-                                            limit)
-                                    .get(limit.toMillis() + 1_000, TimeUnit.MILLISECONDS));
-            JsonNode error = answer.path("error");
-            if (error.isObject()) {
-                throw exception(error.path("code").asText(), error.path("message").asText());
-            }
-            return answer.path("moved").asBoolean() ? Optional.empty() : Optional.of(answer);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConcordException.Unavailable(
-                    "interrupted while waiting for the leader to list or change the" + " members",
-                    e);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new ConcordException.Unavailable(
-                    "the leader "
-                            + leader.get()
-                            + " did not confirm whether the membership changed ("
-                            + e.getMessage()
-                            + "): list the members to find out",
-                    e);
-        }
-    }
-
-    /// Executes a request as the leader. A leader that is to be removed transfers leadership first.
-    ///
-    /// @return empty if leadership has moved and the new leader must be asked
-    private Optional<JsonNode> carryOut(JsonNode request) {
-        if (request.path("do").asText().equals("seat")) {
-            reception.change(
-                    Seating.Change.valueOf(request.path("change").asText()), Json.seat(request));
-            return Optional.of(Json.object());
-        }
-        boolean isRemoved =
-                request.path("do").asText().equals("remove")
-                        && request.path("id").asText().equals(node);
-        boolean isReplaced =
-                request.path("atOnce").asBoolean()
-                        && request.path("replaces").asText().equals(node)
-                        && membership.replacesAtOnce();
-        if (isRemoved || isReplaced) {
-            membership.handOver(isReplaced);
-            return Optional.of(ask((ObjectNode) request, LONG));
-        }
-        try {
-            return Optional.of(membership.answer(request));
+            return MembershipReplies.await(
+                    request.send(view.links, leader.address(), limit),
+                    limit.plusSeconds(1),
+                    "the call");
         } catch (ConcordException.Unavailable e) {
-            if (request.path("do").asText().equals("transfer") && leadership.leads().isEmpty()) {
-                return Optional.empty();
-            }
-            throw e;
+            throw new ConcordException.Unavailable(
+                    "the leader %s did not confirm whether the membership changed (%s): list the members to find out"
+                            .formatted(leader, e.getMessage()),
+                    e);
         }
     }
 
-    /// Answers another member's request. Blocks.
-    public byte[] answer(JsonNode request) {
-        ObjectNode answer = Json.object();
-        try {
-            Optional<JsonNode> done =
-                    leadership.leads().isPresent() ? carryOut(request) : Optional.empty();
-            return Json.bytes(done.orElseGet(() -> answer.put("moved", true)));
-        } catch (ConcordException e) {
-            answer.putObject("error").put("code", e.code().name()).put("message", e.getMessage());
-            return Json.bytes(answer);
+    /// Executes a request, if this member is the leader. Blocks.
+    public Reply answer(Message.ToLeader request) {
+        if (view.leads().isEmpty()) {
+            return new Reply.NotLeader();
         }
-    }
-
-    private static ConcordException exception(String code, String message) {
-        return switch (ErrorCode.valueOf(code)) {
-            case NOT_FOUND -> new ConcordException.NotFound(message);
-            case CONDITION_FAILED -> new ConcordException.ConditionFailed(message);
-            case INVALID_REQUEST, INVALID_KEY -> new ConcordException.InvalidRequest(message);
-            case INTERNAL -> new ConcordException.Internal(message, null);
-            case UNAUTHORIZED,
-                    FORBIDDEN,
-                    COMPACTED,
-                    BATCH_TOO_LARGE,
-                    VALUE_TOO_LARGE,
-                    OVERLOADED,
-                    CLUSTER_UNAVAILABLE,
-                    TIMEOUT ->
-                    new ConcordException.Unavailable(message);
+        return switch (request) {
+            case Message.ListMembers() -> list(view.raft.configuration().orElseThrow());
+            case Message.CompareStates() -> new Reply.Compared(states.compare());
+            case Message.Command command -> controller.execute(command);
         };
+    }
+
+    private Reply list(RaftConfiguration now) {
+        return new Reply.Members(
+                Membership.everyone(now).stream()
+                        .map(it -> member(it, now))
+                        .sorted(Comparator.comparing(Member::id))
+                        .toList());
+    }
+
+    private Member member(RaftPeer peer, RaftConfiguration now) {
+        String id = Membership.name(peer);
+        String address = Objects.requireNonNullElse(peer.getAddress(), "");
+        Role role = now.getPeer(peer.getId()) == null ? Role.LEARNER : Role.FOLLOWER;
+        return id.equals(view.self.id())
+                ? new Member(id, address, Role.LEADER, 0)
+                : new Member(id, address, role, health.lag(id));
     }
 }

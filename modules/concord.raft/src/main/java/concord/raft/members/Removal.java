@@ -1,10 +1,13 @@
 package concord.raft.members;
 
+import concord.raft.bootstrap.ProbeResults;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.message.Handshake;
+import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.raft.server.Membership;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -38,8 +41,15 @@ public final class Removal {
         isDismissed = true;
     }
 
-    boolean isDismissed() {
-        return isDismissed;
+    /// Looks for evidence of the removal, and may block to ask the others, which no longer call.
+    public boolean isProven(ClusterView view, long appliedIndex) {
+        RaftConfiguration own = view.raft.configuration().orElse(null);
+        List<Endpoint> others = view.others().stream().map(Peer::address).toList();
+        return own != null
+                && (isDismissed
+                        || isToldBy(own, appliedIndex)
+                        || ProbeResults.take(others, List.of(), view.links, view.timeout)
+                                .has(it -> isToldBy(it, view.id(), own)));
     }
 
     /// Whether the newest local configuration shows the removal. It must be applied and not joint.

@@ -4,7 +4,6 @@ import concord.raft.bootstrap.ProbeResults;
 import concord.raft.health.Watchdog;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import concord.raft.server.Membership;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
-import org.jspecify.annotations.Nullable;
 
 /// Ends the leadership of a stalled member, if the others can do better without it.
 ///
@@ -26,45 +24,47 @@ public final class StalledLeader {
     private static final int FASTER_BY = 4;
 
     private final ClusterView view;
-    private final Links links;
-    private final LeadershipTransfer followers;
-    private final Watchdog watchdog;
-    private @Nullable Thread attempt;
 
-    public StalledLeader(
-            ClusterView view, Links links, LeadershipTransfer followers, Watchdog watchdog) {
+    private final MemberHealth health;
+    private final Watchdog watchdog;
+    private final BackgroundTask attempt = new BackgroundTask();
+
+    public StalledLeader(ClusterView view, MemberHealth health, Watchdog watchdog) {
         this.view = view;
-        this.links = links;
-        this.followers = followers;
+
+        this.health = health;
         this.watchdog = watchdog;
     }
 
     /// Called periodically by the watchdog's thread.
     public void tick() {
-        if (watchdog.isStalled()
-                && view.raft().isElected()
-                && (attempt == null || !attempt.isAlive())) {
-            attempt = Thread.startVirtualThread(this::handOver);
+        if (watchdog.isStalled() && view.raft.isElected()) {
+            attempt.start(this::handOver);
         }
     }
 
     private void handOver() {
         List<Endpoint> voters = view.otherVoters().stream().map(Peer::address).toList();
         List<String> faster =
-                ProbeResults.take(voters, List.of(), links, CALL_LIMIT).answers().values().stream()
+                ProbeResults.take(voters, List.of(), view.links, CALL_LIMIT)
+                        .answers()
+                        .values()
+                        .stream()
                         .filter(this::isFaster)
                         .map(Handshake::node)
                         .toList();
-        RaftConfiguration now = view.raft().configuration().orElseThrow();
+        RaftConfiguration now = view.raft.configuration().orElseThrow();
         if (watchdog.isStalled()
                 && isMajority(faster, now.getCurrentPeers())
                 && isMajority(faster, now.getPreviousPeers())) {
-            followers.successor(faster::contains).ifPresent(this::yieldTo);
+            new LeadershipTransfer(view, health)
+                    .successor(faster::contains)
+                    .ifPresent(this::yieldTo);
         }
     }
 
     private boolean isFaster(Handshake voter) {
-        return followers.lag(voter.node()) >= 0
+        return health.lag(voter.node()) >= 0
                 && !voter.health().isStalled()
                 && voter.health().latencyMillis() * FASTER_BY < watchdog.waitMillis();
     }
@@ -82,10 +82,10 @@ public final class StalledLeader {
                 "This member is stalled, and hands leadership over to {0}.",
                 successor);
         try {
-            view.raft()
+            view.raft
                     .transfer(successor, CALL_LIMIT.toMillis())
                     .exceptionallyCompose(
-                            refused -> view.raft().transfer(null, CALL_LIMIT.toMillis()))
+                            refused -> view.raft.transfer(null, CALL_LIMIT.toMillis()))
                     .join();
         } catch (CompletionException e) {
             LOG.log(System.Logger.Level.DEBUG, "stepping down was not confirmed", e);

@@ -6,11 +6,14 @@ import concord.core.Concord;
 import concord.core.spi.PeerReport;
 import concord.raft.health.HealthReport;
 import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// A member's description of itself, sent to any caller.
 ///
@@ -151,6 +154,11 @@ public record Handshake(
         }
         Json.members(object, members);
         return Json.bytes(object);
+    }
+
+    /// Asks a member for its handshake.
+    public static CompletableFuture<Handshake> ask(Links links, Endpoint to, Duration limit) {
+        return links.ask(to, PeerCall.HELLO, new byte[0], limit).thenApply(Handshake::read);
     }
 
     /// Parses the wire form.

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// What a restored member knows of its [RestoreBootstrap]. It is stored, and told to the other
+/// What a restored member knows of the cluster that it forms. It is stored, and told to the other
 /// members.
 ///
 /// @param node its name

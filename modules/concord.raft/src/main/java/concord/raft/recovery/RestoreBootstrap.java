@@ -1,6 +1,5 @@
 package concord.raft.recovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.raft.bootstrap.Waiting;
@@ -8,12 +7,13 @@ import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.RestoredDirectory;
 import concord.raft.message.ClusterId;
-import concord.raft.message.Json;
+import concord.raft.message.Message;
+import concord.raft.message.Reply;
+import concord.raft.message.Reply.Backing;
 import concord.raft.message.RestoreState;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
 import concord.raft.peer.PeerService;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,17 +42,11 @@ import org.apache.ratis.server.RaftConfiguration;
 /// backing can at worst strand a founder.
 public final class RestoreBootstrap {
 
-    /// The step of [PeerCall#FORM] that asks for a member's [RestoreState].
-    public static final String STEP = "reunite";
-
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
-    private static final long PAUSE_MILLIS = 50;
+    private static final Duration PAUSE = Duration.ofMillis(50);
 
     /// How long a silent member stays backed, since it may just have chosen an id.
     private static final long LOYAL_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /// @param backed the ticket of the member that it backs
-    private record Reply(RestoreState from, String backed) {}
 
     private final Peer self;
     private final DataDirectory directory;
@@ -99,8 +93,7 @@ public final class RestoreBootstrap {
                         ("Waiting for %s of the %s restored members to agree on their cluster.%s"
                                         + " Restore and start them all. If the cluster already runs, remove this member there and add it with an empty directory. If it has lost its majority, use concord cluster recover.")
                                 .formatted(majority, members.size(), String.join("", obstacles)));
-                waiting.requireTime();
-                pause();
+                waiting.pause(PAUSE);
             }
         }
         ClusterId id = ClusterId.parse(own.cluster());
@@ -109,9 +102,9 @@ public final class RestoreBootstrap {
     }
 
     private void step(Set<Endpoint> places, int majority) throws IOException {
-        List<Reply> replies = ask(places, "");
+        List<Backing> replies = ask(places, "");
         List<RestoreState> entered =
-                replies.stream().map(Reply::from).filter(it -> !it.isWaiting()).toList();
+                replies.stream().map(Backing::from).filter(it -> !it.isWaiting()).toList();
         for (RestoreState other : entered) {
             String id = other.cluster();
             boolean isFounder = other.knows(own) && other.founders().contains(self.id());
@@ -122,33 +115,33 @@ public final class RestoreBootstrap {
                 return;
             }
         }
-        List<Reply> free = replies.stream().filter(it -> it.from.isWaiting()).toList();
+        List<Backing> free = replies.stream().filter(it -> it.from().isWaiting()).toList();
         back(free);
-        long backers = 1 + free.stream().filter(it -> it.backed.equals(backed)).count();
+        long backers = 1 + free.stream().filter(it -> it.backed().equals(backed)).count();
         if (backed.equals(own.ticket()) && backers >= majority) {
-            keep(free.stream().map(Reply::from).reduce(own, RestoreState::with).founding());
+            keep(free.stream().map(Backing::from).reduce(own, RestoreState::with).founding());
         }
     }
 
     /// Returns how many members of a cluster have stored this member's ticket.
     private long enlist(Set<Endpoint> places, String cluster) {
         return ask(places, cluster).stream()
-                .filter(it -> it.from.cluster().equals(cluster) && it.from.knows(own))
+                .filter(it -> it.from().cluster().equals(cluster) && it.from().knows(own))
                 .count();
     }
 
     /// Backs the lowest name, but stays with another member for as long as that backs itself.
-    private void back(List<Reply> free) {
+    private void back(List<Backing> free) {
         long now = System.nanoTime();
-        Optional<Reply> chosen =
-                free.stream().filter(it -> it.from.ticket().equals(backed)).findAny();
+        Optional<Backing> chosen =
+                free.stream().filter(it -> it.from().ticket().equals(backed)).findAny();
         if (chosen.isEmpty() && !backed.equals(own.ticket()) && now - backedNanos < LOYAL_NANOS) {
             return;
         }
         backedNanos = now;
-        if (chosen.isEmpty() || !chosen.get().backed.equals(backed)) {
+        if (chosen.isEmpty() || !chosen.get().backed().equals(backed)) {
             backed =
-                    Stream.concat(Stream.of(own), free.stream().map(Reply::from))
+                    Stream.concat(Stream.of(own), free.stream().map(Backing::from))
                             .min(Comparator.comparing(RestoreState::node))
                             .orElseThrow()
                             .ticket();
@@ -158,18 +151,18 @@ public final class RestoreBootstrap {
     /// Returns one reply for each other member that this one may be in a cluster with.
     ///
     /// @param cluster the id of the cluster whose members are to store this one's ticket, or empty
-    private List<Reply> ask(Set<Endpoint> places, String cluster) {
-        byte[] request = Json.bytes(own.json().put("do", STEP).put("enters", cluster));
-        List<CompletableFuture<byte[]>> calls =
-                places.stream()
-                        .map(it -> links.ask(it, PeerCall.FORM, request, CALL_LIMIT))
-                        .toList();
-        Map<String, Reply> replies = new TreeMap<>();
+    private List<Backing> ask(Set<Endpoint> places, String cluster) {
+        Message request = new Message.Restored(own, cluster);
+        List<CompletableFuture<Reply>> calls =
+                places.stream().map(it -> request.send(links, it, CALL_LIMIT)).toList();
+        Map<String, Backing> replies = new TreeMap<>();
         obstacles.clear();
-        for (CompletableFuture<byte[]> call : calls) {
+        for (CompletableFuture<Reply> call : calls) {
             try {
-                JsonNode json = Json.read(call.join());
-                RestoreState other = RestoreState.read(json);
+                if (!(call.join() instanceof Backing reply)) {
+                    continue;
+                }
+                RestoreState other = reply.from();
                 if (!other.seed().equals(own.seed())) {
                     obstacles.add(
                             " "
@@ -183,21 +176,21 @@ public final class RestoreBootstrap {
                                     + self.id()
                                     + ".");
                 } else if (!other.node().equals(self.id())) {
-                    replies.put(other.node(), new Reply(other, json.path("backs").asText()));
+                    replies.put(other.node(), reply);
                 }
-            } catch (CompletionException | ConcordException e) {
+            } catch (CompletionException e) {
                 obstacles.add(" " + PeerService.reason(e) + ".");
             }
         }
         return List.copyOf(replies.values());
     }
 
-    /// Handles [#STEP].
-    public synchronized byte[] answer(JsonNode request) throws IOException {
-        if (!own.isWaiting() && own.cluster().equals(request.path("enters").asText())) {
-            keep(own.with(RestoreState.read(request)));
+    /// Handles [Message.Restored].
+    public synchronized Reply answer(Message.Restored request) throws IOException {
+        if (!own.isWaiting() && own.cluster().equals(request.enters())) {
+            keep(own.with(request.sender()));
         }
-        return Json.bytes(own.json().put("backs", backed));
+        return new Backing(own, backed);
     }
 
     /// Spends the ticket of a member that is removed before it has entered. Another may be added
@@ -217,14 +210,5 @@ public final class RestoreBootstrap {
     private void keep(RestoreState next) throws IOException {
         RestoredDirectory.keepNote(directory, next.json());
         own = next;
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConcordException.OpenFailed("interrupted while forming a cluster", e);
-        }
     }
 }

@@ -169,12 +169,6 @@ public record Membership(
         return voters.stream().mapToInt(RaftPeer::getPriority).max().orElse(0);
     }
 
-    /// Ratis' compare-and-set sees only the names, and would miss a new metadata or address.
-    boolean isOutdatedBy(RaftConfiguration newest) {
-        Membership now = of(newest);
-        return now.priority() != priority() || !now.metadata.equals(metadata);
-    }
-
     private static List<RaftPeer> as(RaftPeerRole role, int priority, List<RaftPeer> peers) {
         return peers.stream()
                 .map(peer ->

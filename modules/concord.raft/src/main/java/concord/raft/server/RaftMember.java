@@ -29,6 +29,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -260,13 +261,14 @@ public final class RaftMember {
         return reply.getLogIndex();
     }
 
-    /// Changes the members, provided that the current ones still equal `from`.
-    public CompletableFuture<Void> change(Membership from, Membership to) {
-        if (configuration().filter(from::isOutdatedBy).isPresent()) {
+    /// Changes the members, provided that `from` is still the newest configuration. Ratis compares
+    /// only the names.
+    public CompletableFuture<Void> change(RaftConfiguration from, Membership to) {
+        if (configuration().orElseThrow().getLogEntryIndex() != from.getLogEntryIndex()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("the current configuration is a newer one"));
+                    new SetConfigurationException("there is a newer configuration"));
         }
-        SetConfigurationRequest.Arguments arguments = to.replacing(from);
+        SetConfigurationRequest.Arguments arguments = to.replacing(Membership.of(from));
         try {
             return server.setConfigurationAsync(
                             new SetConfigurationRequest(

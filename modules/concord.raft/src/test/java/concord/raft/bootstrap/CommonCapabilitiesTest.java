@@ -138,7 +138,7 @@ class CommonCapabilitiesTest {
         assertEquals(whole, Handshake.read(whole.encoded()));
         byte[] first = Json.bytes(Json.object().put("node", "n1").put("name", "test"));
         assertEquals(Capabilities.UNREPORTED, Handshake.read(first).capabilities());
-        assertEquals(HealthReport.UNREPORTED, Handshake.read(first).fitness());
+        assertEquals(HealthReport.UNREPORTED, Handshake.read(first).health());
     }
 
     @Test

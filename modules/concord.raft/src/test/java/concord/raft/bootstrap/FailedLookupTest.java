@@ -48,10 +48,9 @@ class FailedLookupTest {
     private List<Peer> form(Discovery discovery, boolean autopilot) throws IOException {
         try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
                 Links links = new Links("n1", () -> "", null, 1 << 20)) {
-            var rules = new Formation.Rules("test", 1, false, autopilot);
-            var waiting = new Waiting(Duration.ofMillis(1));
-            var consent = new Participant(SELF, rules, links, data);
-            return new Formation(SELF, rules, waiting, discovery, links, consent).await().members();
+            return new Bootstrap(new Formation(SELF, "test", 1, false, autopilot), links, data)
+                    .await(discovery, new Waiting(Duration.ofMillis(1)))
+                    .members();
         }
     }
 }

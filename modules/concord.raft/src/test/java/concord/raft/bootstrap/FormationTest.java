@@ -1,158 +1,224 @@
 package concord.raft.bootstrap;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
-import concord.raft.Durable;
-import concord.raft.discovery.StaticDiscovery;
-import concord.raft.disk.DataDirectory;
-import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
-import concord.raft.message.Json;
+import concord.raft.message.Message;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
-import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
-import concord.raft.peer.PeerService;
-import concord.raft.peer.Request;
-import concord.testkit.Await;
-import concord.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Member n1 has a stored agreement, and n2 is in a cluster without it.
+/// Members form one cluster under seeded schedules, in which replies are stale, messages are lost
+/// and processes restart.
 class FormationTest {
 
-    private static final String PROPOSED = ClusterId.random().toString();
-    private static final String FORMED = ClusterId.random().toString();
-
-    private final List<Integer> ports = FreePorts.find(3);
-    private final Peer n1 = peer("n1", ports.get(0));
-    private final Peer n2 = peer("n2", ports.get(1));
-    private final Peer n3 = peer("n3", ports.get(2));
-    private final Queue<JsonNode> steps = new ConcurrentLinkedQueue<>();
-
-    @TempDir Path directory;
-
-    private static Peer peer(String id, int port) {
-        return new Peer(id, new Endpoint("127.0.0.1", port));
-    }
-
-    @Test
-    void itTakesItsProposalBackAndMayBeAdded() throws IOException {
-        Server other = serve();
-        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
-                Links links = new Links("n1", () -> "", null, 1 << 20)) {
-            data.keepFormation(new ClusterProposal(PROPOSED, "n1", List.of(n1, n2, n3)).text());
-            var rules = new Formation.Rules("test", 3, true, false);
-            Participant consent = new Participant(n1, rules, links, data);
-            Formation formation =
-                    new Formation(
-                            n1,
-                            rules,
-                            new Waiting(Duration.ZERO),
-                            StaticDiscovery.of(MemberList.parse(n1 + "," + n2)),
-                            links,
-                            consent);
-            CompletableFuture<Formation.Outcome> coming =
-                    CompletableFuture.supplyAsync(
-                            formation::await, Executors.newVirtualThreadPerTaskExecutor());
-
-            Durable.await(() -> !Files.exists(directory.resolve("formation")));
-            Durable.await(() -> steps.stream().anyMatch(FormationTest::forgets));
-            // As a leader of 0.1.0 invites: the index comes from its introduction.
-            consent.answer(
-                    "n2",
-                    Json.object().put("do", "join").put("cluster", FORMED).put("name", "test"));
-
-            assertEquals(new Formation.Outcome(FORMED, List.of()), coming.join());
-            assertEquals(
-                    Optional.of(new ClusterProposal(FORMED, "n2", List.of(), 10)),
-                    data.formation());
-        } finally {
-            other.shutdownNow();
-        }
-    }
-
-    /// n1 is a witness of n2's cluster, and its cached discovery lists only itself.
     @ParameterizedTest
-    @CsvSource({"true, has seen it", "false, Waiting for member n2"})
-    void aWitnessWithAnOldListFormsNoSecondCluster(boolean answers, String wait)
-            throws IOException {
-        Optional<Server> other = answers ? Optional.of(serve()) : Optional.empty();
-        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
-                Links links = new Links("n1", () -> "", null, 1 << 20)) {
-            data.keepFormation(new ClusterProposal(FORMED, "n2", List.of(n2, n3)).text());
-            var rules = new Formation.Rules("test", 1, false, true);
-            var formation =
-                    new Formation(
-                            n1,
-                            rules,
-                            new Waiting(Duration.ofMillis(1)),
-                            StaticDiscovery.of(MemberList.parse(n1.toString())),
-                            links,
-                            new Participant(n1, rules, links, data));
-            Await.until(
-                    wait,
-                    () ->
-                            assertThrows(ConcordException.OpenFailed.class, formation::await)
-                                    .toString()
-                                    .contains(wait));
-        } finally {
-            other.ifPresent(Server::shutdownNow);
+    @ValueSource(booleans = {false, true})
+    void allMembersEnterTheSameCluster(boolean autopilot) throws IOException {
+        long first = Long.getLong("seed", 1);
+        for (long seed = first; seed < first + 2_000; seed++) {
+            new Schedule(seed, autopilot).run();
         }
     }
 
-    private static boolean forgets(JsonNode step) {
-        return step.path("do").asText().equals("forget")
-                && step.path("cluster").asText().equals(PROPOSED);
+    private interface Turn {
+        void take() throws IOException;
     }
 
-    /// The reply of n2.
-    private Server serve() throws IOException {
-        Handshake introduction = new Handshake("n2", "test", FORMED, "", List.of(n2, n3), 10);
-        PeerService.Handler answers =
-                new PeerService.Handler() {
-                    @Override
-                    public CompletionStage<byte[]> answer(PeerCall call, Request request) {
-                        if (call == PeerCall.HELLO) {
-                            return CompletableFuture.completedFuture(introduction.encoded());
-                        }
-                        steps.add(Json.read(request.content()));
-                        return CompletableFuture.failedFuture(
-                                new IllegalStateException("n2 is in another cluster"));
-                    }
+    private static final class Schedule {
 
-                    @Override
-                    public void propose(Request entry, Consumer<Throwable> broken) {
-                        throw new AssertionError("there is nothing to propose");
+        private final String seed;
+        private final SplittableRandom random;
+        private final List<Node> nodes = new ArrayList<>();
+        private final List<Turn> turns = new ArrayList<>();
+        private @Nullable ClusterProposal formed;
+        private boolean hasFaults = true;
+
+        Schedule(long seed, boolean autopilot) throws IOException {
+            this.seed = "seed " + seed;
+            this.random = new SplittableRandom(seed);
+            int size = 1 + random.nextInt(5);
+            // Without the autopilot, only a majority of all members excludes a second cluster.
+            int expected = random.nextInt(autopilot ? 1 : size / 2 + 1, size + 1);
+            for (int i = 0; i < size; i++) {
+                Peer self = new Peer("n" + i, new Endpoint("host", i + 1));
+                nodes.add(new Node(new Formation(self, "test", expected, false, autopilot)));
+            }
+        }
+
+        void run() throws IOException {
+            nodes.forEach(it -> it.later(it::probe));
+            int calm = random.nextInt(300);
+            for (int turn = 0; turn < calm + 1_000 && !turns.isEmpty(); turn++) {
+                hasFaults = turn < calm;
+                if (fails(30)) {
+                    nodes.get(random.nextInt(nodes.size())).restart();
+                }
+                turns.remove(random.nextInt(turns.size())).take();
+            }
+            ClusterProposal cluster = Objects.requireNonNull(formed, seed);
+            for (Node node : nodes) {
+                assertEquals(
+                        node.formation.autopilot()
+                                || cluster.members().contains(node.formation.self()),
+                        node.hasEntered,
+                        seed);
+            }
+        }
+
+        private boolean fails(int oneIn) {
+            return hasFaults && random.nextInt(oneIn) == 0;
+        }
+
+        private Node at(Peer peer) {
+            return nodes.get(peer.address().port() - 1);
+        }
+
+        private void withdraw(Peer to, Message message) {
+            if (!fails(3)) {
+                turns.add(() -> at(to).participant.forget(((Message.Withdraw) message).proposal()));
+            }
+        }
+
+        private final class Node implements Participant.Disk {
+
+            final Formation formation;
+            Optional<ClusterProposal> stored = Optional.empty();
+            Participant participant;
+            boolean hasEntered;
+            int restarts;
+
+            Node(Formation formation) throws IOException {
+                this.formation = formation;
+                this.participant = new Participant(formation, this, Schedule.this::withdraw);
+            }
+
+            void restart() throws IOException {
+                if (!hasEntered) {
+                    restarts++;
+                    participant = new Participant(formation, this, Schedule.this::withdraw);
+                    later(this::probe);
+                }
+            }
+
+            /// A restart loses the turn.
+            void later(Turn turn) {
+                int process = restarts;
+                turns.add(() -> {
+                    if (process == restarts) {
+                        turn.take();
                     }
-                };
-        return NettyServerBuilder.forAddress(
-                        new InetSocketAddress(n2.address().host(), n2.address().port()))
-                .addService(new PeerService(answers).definition())
-                .build()
-                .start();
+                });
+            }
+
+            Handshake handshake() {
+                Handshake own =
+                        hasEntered && formed != null
+                                ? new Handshake(
+                                        formation.self().id(),
+                                        "test",
+                                        formed.cluster(),
+                                        "",
+                                        formed.members(),
+                                        0)
+                                : participant.handshake();
+                return formation.autopilot() ? own.withAutopilot("") : own;
+            }
+
+            void probe() {
+                if (participant.outcome().isDone()) {
+                    enter(assertDoesNotThrow(participant.outcome()::join, seed));
+                } else {
+                    ask(
+                            nodes.stream().filter(it -> !it.equals(this)).iterator(),
+                            participant.state(),
+                            new ProbeResults(new LinkedHashMap<>(), new ArrayList<>()));
+                }
+            }
+
+            void ask(Iterator<Node> rest, Formation.State before, ProbeResults results) {
+                if (!rest.hasNext()) {
+                    later(() -> step(before, results));
+                    return;
+                }
+                Node other = rest.next();
+                if (fails(3)) {
+                    results.silent().add("no answer");
+                } else {
+                    results.answers().put(other.formation.self().address(), other.handshake());
+                }
+                later(() -> ask(rest, before, results));
+            }
+
+            void step(Formation.State before, ProbeResults results) throws IOException {
+                Duration elapsed = Duration.ofSeconds(random.nextInt(40));
+                if (participant.step(before, results, elapsed, "c" + random.nextLong()).orElse(null)
+                        instanceof Formation.Propose own) {
+                    later(() -> propose(own.proposal(), own.parties().iterator(), true));
+                } else {
+                    later(this::probe);
+                }
+            }
+
+            void propose(ClusterProposal own, Iterator<Peer> rest, boolean allAgree)
+                    throws IOException {
+                if (rest.hasNext()) {
+                    Node other = at(rest.next());
+                    boolean agrees = !fails(5) && other.agrees(own) && !fails(5);
+                    later(() -> propose(own, rest, allAgree && agrees));
+                    return;
+                }
+                if (allAgree) {
+                    participant.commit(own);
+                }
+                later(this::probe);
+            }
+
+            boolean agrees(ClusterProposal proposed) throws IOException {
+                try {
+                    participant.agree(proposed);
+                    return true;
+                } catch (ConcordException.ConditionFailed refused) {
+                    return false;
+                }
+            }
+
+            void enter(ClusterProposal cluster) {
+                formed = Objects.requireNonNullElse(formed, cluster);
+                assertEquals(formed.cluster(), cluster.cluster(), seed);
+                cluster.members()
+                        .forEach(it -> assertEquals(Optional.of(cluster), at(it).stored, seed));
+                hasEntered = true;
+            }
+
+            @Override
+            public Optional<ClusterProposal> formation() {
+                return stored;
+            }
+
+            @Override
+            public void keepFormation(String text) {
+                stored = Optional.of(ClusterProposal.read(text));
+            }
+
+            @Override
+            public void dropFormation() {
+                stored = Optional.empty();
+            }
+        }
     }
 }

@@ -26,18 +26,16 @@ class MemberLimitTest {
 
     @Test
     void oneTooManyIsRefused() {
-        assertDoesNotThrow(() -> MemberChanges.requireRoom(members(Cluster.MAX_MEMBERS - 1), ""));
-        assertThrows(
-                ConcordException.InvalidRequest.class, () -> MemberChanges.requireRoom(ALL, ""));
+        assertDoesNotThrow(() -> Planner.requireRoom(members(Cluster.MAX_MEMBERS - 1), ""));
+        assertThrows(ConcordException.InvalidRequest.class, () -> Planner.requireRoom(ALL, ""));
     }
 
     @Test
     void aReplacementMayExceedTheLimitByOne() {
-        assertDoesNotThrow(() -> MemberChanges.requireRoom(ALL, "n3"));
-        assertThrows(
-                ConcordException.InvalidRequest.class, () -> MemberChanges.requireRoom(ALL, "n9"));
+        assertDoesNotThrow(() -> Planner.requireRoom(ALL, "n3"));
+        assertThrows(ConcordException.InvalidRequest.class, () -> Planner.requireRoom(ALL, "n9"));
         assertThrows(
                 ConcordException.InvalidRequest.class,
-                () -> MemberChanges.requireRoom(members(Cluster.MAX_MEMBERS + 1), "n3"));
+                () -> Planner.requireRoom(members(Cluster.MAX_MEMBERS + 1), "n3"));
     }
 }

@@ -139,7 +139,7 @@ final class ProgramRules {
 
     /// The quickest polls, for other members and for a leader, would take much of a run's time.
     private void polls() {
-        replaceConstant(RAFT + "bootstrap/Formation", 40L, code -> code.loadConstant(200L));
+        replaceConstant(RAFT + "bootstrap/Bootstrap", 40L, code -> code.loadConstant(200L));
         replaceConstant(RAFT + "read/ReadBarrier", 10L, code -> code.loadConstant(50L));
     }
 
@@ -149,7 +149,7 @@ final class ProgramRules {
         weaver.before(SERVER + "RaftServerImpl.changeToCandidate", hooks + "stands");
         weaver.before(SERVER + "RoleInfo.updateLeaderState", hooks + "leads");
         weaver.before(SERVER + "RaftServerImpl.applyLogToStateMachine", hooks + "applies");
-        weaver.before(SERVER + "ServerState.updateCommitIndex", hooks + "commits");
+        weaver.after(RATIS + "server/raftlog/RaftLogBase.updateCommitIndex", hooks + "committed");
         weaver.before(
                 SERVER + "ConfigurationManager.addRaftConfigurationImpl", hooks + "configures");
         weaver.before(SERVER + "ServerState.reloadStateMachine", hooks + "installsSnapshot");
@@ -163,7 +163,7 @@ final class ProgramRules {
                 RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");
         weaver.after(RAFT + "commit/LogEntry.stamp", hooks + "stamped");
         weaver.before(RAFT + "apply/LogMachine.applyLocked", hooks + "appliesCommands");
-        weaver.before(RAFT + "Opening.end", hooks + "opens");
+        weaver.before(RAFT + "ClusterStart.end", hooks + "opens");
         // A member would catch the error.
         Hook failed = Hook.of(hooks + "assertionFailed");
         weaver.in(

@@ -54,15 +54,12 @@ public final class Probes {
         reached(Moment.LEADERSHIP);
     }
 
-    public static void commits(Object state, long majorityIndex, long term, boolean isLeader)
+    public static void committed(RaftLog log, long majorityIndex, long term, boolean isLeader)
             throws IOException {
         if (isLeader) {
-            RaftServer.Division server = server().orElseThrow();
-            RaftLog log = server.getRaftLog();
-            long index = Math.min(majorityIndex, log.getFlushIndex());
-            LogEntryProto entry = index > log.getLastCommittedIndex() ? log.get(index) : null;
+            LogEntryProto entry = log.get(log.getLastCommittedIndex());
             if (entry != null && entry.getTerm() == term) {
-                world().era.raft().commits(entry, server.getRaftConf());
+                world().era.raft().commits(entry, server().orElseThrow().getRaftConf());
             }
         }
     }

@@ -1,14 +1,13 @@
-package concord.raft.autopilot;
+package concord.raft.members;
 
-import concord.raft.autopilot.Verdict.Standing;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.discovery.Discovery;
-import concord.raft.members.ClusterView;
-import concord.raft.message.Json;
+import concord.raft.message.Message;
+import concord.raft.message.Reply;
+import concord.raft.message.Reply.Standing;
+import concord.raft.message.Reply.Verdict;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,71 +25,57 @@ import org.jspecify.annotations.Nullable;
 /// was away. With its disk it is the same Raft server, so it can safely be added again.
 public final class JoinRequester {
 
-    /// The value of `do` in its requests.
-    public static final String REQUEST = "enrol";
-
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
     /// Leaves time for the rest of a stop: Kubernetes kills a process 30 s after SIGTERM.
     private static final Duration LEAVE_LIMIT = Duration.ofSeconds(20);
 
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     /// The pause while no leader is known, since each attempt then asks several members.
-    private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration SEARCH_PAUSE = Duration.ofMillis(500);
 
     private static final int STRANGERS = 2;
 
     private final Peer self;
-    private final String clusterName;
     private final ClusterView view;
-    private final Autopilot autopilot;
-    private final Links links;
+    private final MemberHealth health;
+    private final JoinRequests requests;
     private final Discovery discovery;
-    private final long patienceNanos;
+    private final BackgroundTask asking = new BackgroundTask();
     private volatile Verdict verdict = Verdict.of(Standing.ASK_LEADER);
     private volatile @Nullable Endpoint leader;
-    private volatile boolean isAsking;
+    private volatile long dueNanos;
     private volatile boolean isLeaving;
 
     /// Confined to the thread that ticks.
-    private long servedNanos = System.nanoTime();
+    private long servedNanos;
 
-    /// @param silence the longest election timeout
     public JoinRequester(
-            Peer self,
-            String clusterName,
-            ClusterView view,
-            Autopilot autopilot,
-            Links links,
-            Discovery discovery,
-            Duration silence) {
-        this.self = self;
-        this.clusterName = clusterName;
+            ClusterView view, MemberHealth health, JoinRequests requests, Discovery discovery) {
+        this.self = view.self;
         this.view = view;
-        this.autopilot = autopilot;
-        this.links = links;
+        this.health = health;
+        this.requests = requests;
         this.discovery = discovery;
-        this.patienceNanos = silence.toNanos();
+        this.servedNanos = view.timing.nanos();
+        this.dueNanos = servedNanos;
     }
 
     /// Asks to join if that may be needed. Called periodically by one thread.
     public void tick() {
-        long now = System.nanoTime();
+        long now = view.timing.nanos();
         boolean isIn = view.isMember();
-        if (isIn && (view.isLeading() || view.otherLeader().isPresent())) {
+        if (isIn && health.hasLeader()) {
             servedNanos = now;
             verdict = Verdict.of(Standing.IN);
-        } else if (!isAsking && !isLeaving && (!isIn || now - servedNanos > patienceNanos)) {
-            isAsking = true;
-            Thread.startVirtualThread(() -> {
-                try {
-                    verdict = ask(false);
-                    LockSupport.parkNanos(leader == null ? SEARCH_PAUSE_NANOS : PAUSE_NANOS);
-                } finally {
-                    isAsking = false;
-                }
+        } else if (now - dueNanos >= 0
+                && !isLeaving
+                && (!isIn || now - servedNanos > view.timeout.toNanos())) {
+            asking.start(() -> {
+                verdict = ask(false);
+                dueNanos = view.timing.nanos() + (leader == null ? SEARCH_PAUSE : PAUSE).toNanos();
             });
         }
     }
@@ -115,13 +98,12 @@ public final class JoinRequester {
     /// @param isHopeless whether waiting for a leader is of no use
     public void leave(BooleanSupplier isHopeless) {
         isLeaving = true;
-        long end = System.nanoTime() + LEAVE_LIMIT.toNanos();
+        long begun = view.timing.nanos();
         Standing last;
         while ((last = ask(true).standing()) != Standing.OUT || (isLast() && hasSuccessor())) {
             if (last == Standing.REFUSED
                     || (last == Standing.ASK_LEADER && leader == null && isHopeless.getAsBoolean())
-                    || System.nanoTime() > end
-                    || Thread.currentThread().isInterrupted()) {
+                    || view.timing.isOver(begun, LEAVE_LIMIT)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "Member {0} stops without having left, since no majority or no successor was ready."
@@ -129,7 +111,7 @@ public final class JoinRequester {
                         self.id());
                 return;
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            view.timing.sleep(PAUSE);
         }
         if (isLast()) {
             LOG.log(
@@ -145,36 +127,30 @@ public final class JoinRequester {
 
     /// Whether an instance is about to ask to join.
     private boolean hasSuccessor() {
-        String cluster = view.id().orElseThrow().toString();
-        return ProbeResults.take(
-                        discovery.endpoints(), List.of(), links, Duration.ofNanos(patienceNanos))
+
+        return ProbeResults.take(discovery.endpoints(), List.of(), view.links, view.timeout)
                 .has(it ->
                         it.autopilot()
                                 && it.health().isOpening()
                                 && !it.node().equals(self.id())
                                 && (it.isMember()
-                                        ? it.cluster().equals(cluster)
-                                        : it.name().equals(clusterName)));
+                                        ? it.cluster().equals(view.id())
+                                        : it.name().equals(view.name)));
     }
 
     private Verdict ask(boolean leaves) {
         if (view.leads().isPresent()) {
-            return autopilot.answer(self, leaves);
+            return requests.answer(self, leaves);
         }
-        byte[] request =
-                Json.bytes(
-                        Json.object()
-                                .put("do", REQUEST)
-                                .put("address", self.address().toString())
-                                .put("leaving", leaves));
+        Message request = new Message.JoinOrLeave(self.address(), leaves);
         Set<Endpoint> places = places();
         leader = null;
         CompletableFuture<Verdict> found = new CompletableFuture<>();
         CompletableFuture<?>[] calls =
                 places.stream()
                         .map(place ->
-                                links.ask(place, PeerCall.MANAGE, request, CALL_LIMIT)
-                                        .thenAccept(it -> heard(place, Verdict.read(it), found)))
+                                request.send(view.links, place, CALL_LIMIT)
+                                        .thenAccept(it -> heard(place, verdict(it), found)))
                         .toArray(CompletableFuture[]::new);
         var unused =
                 CompletableFuture.allOf(calls)
@@ -187,7 +163,7 @@ public final class JoinRequester {
     private Set<Endpoint> places() {
         Set<Endpoint> places = new HashSet<>();
         Optional.ofNullable(leader).ifPresent(places::add);
-        view.otherLeader().map(Peer::address).ifPresent(places::add);
+        health.otherLeader().map(Peer::address).ifPresent(places::add);
         if (places.isEmpty()) {
             view.otherVoters().forEach(it -> places.add(it.address()));
             List<Endpoint> rest = new ArrayList<>(discovery.endpoints());
@@ -207,5 +183,13 @@ public final class JoinRequester {
         } else if (!reply.detail().isEmpty() && leader == null) {
             leader = Endpoint.parse("the leader's address", reply.detail());
         }
+    }
+
+    /// A member without the autopilot does not know the request.
+    private static Verdict verdict(Reply reply) {
+        if (reply instanceof Reply.Failed) {
+            return new Verdict(Standing.REFUSED, "the leader does not have cluster.autopilot");
+        }
+        return reply instanceof Verdict given ? given : Verdict.of(Standing.ASK_LEADER);
     }
 }

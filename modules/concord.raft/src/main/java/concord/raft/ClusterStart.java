@@ -1,0 +1,250 @@
+package concord.raft;
+
+import concord.core.ClusterSettings;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.raft.bootstrap.Bootstrap;
+import concord.raft.bootstrap.Waiting;
+import concord.raft.discovery.Discovery;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.GroupFiles;
+import concord.raft.disk.PartialLog;
+import concord.raft.disk.StoredMembership;
+import concord.raft.members.ClockSync;
+import concord.raft.members.ClusterView;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
+import concord.raft.peer.Peer;
+import concord.raft.peer.Timing;
+import concord.raft.read.ReadBarrier;
+import concord.raft.recovery.RestoreBootstrap;
+import concord.raft.server.Membership;
+import concord.raft.server.RatisConfiguration;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/// The start of a cluster member, from top to bottom: [#enter] finds its cluster, and [#awaitReady]
+/// waits until a leader serves it and it has caught up.
+final class ClusterStart {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+
+    /// How long a known member waits. It opens even without a leader, since it may be the first to
+    /// restart.
+    private static final Duration LEADER_LIMIT = Duration.ofSeconds(5);
+
+    /// A join that takes longer is reported.
+    private static final Duration QUIET = Duration.ofSeconds(1);
+
+    private final EngineParts parts;
+    private final DataDirectory directory;
+    private final ClusterStatus status;
+    private final ClusterView view;
+    private final Peer self;
+    private final ReadBarrier barrier;
+    private final ClockSync clock;
+    private final Waiting waiting;
+    private volatile boolean hasEntered;
+    private volatile boolean canServe;
+    private @Nullable CompletableFuture<Void> caughtUp;
+    private boolean hasEnded;
+
+    ClusterStart(ClusterStatus status, ReadBarrier barrier, ClockSync clock) {
+        this.parts = status.parts();
+        this.directory = parts.directory;
+        this.status = status;
+        this.view = status.view();
+        this.self = view.self();
+        this.barrier = barrier;
+        this.clock = clock;
+        this.waiting = new Waiting(parts.settings.get(ClusterSettings.OPEN_TIMEOUT));
+    }
+
+    /// Starts Ratis, and blocks until this member has formed, joined or resumed a cluster.
+    ///
+    /// @param applied gets the stored configuration
+    void enter(
+            Discovery discovery,
+            Bootstrap bootstrap,
+            RestoreBootstrap restore,
+            Consumer<RaftConfiguration> applied)
+            throws IOException {
+        Optional<ClusterId> known = directory.cluster();
+        ClusterId cluster;
+        if (known.isPresent()) {
+            resume(known.get(), applied);
+            cluster = restore.await(known.get(), discovery, waiting);
+        } else {
+            view.raft().start();
+            cluster = form(bootstrap, discovery);
+        }
+        assert directory.cluster().equals(Optional.of(cluster))
+                : "a member votes only in a cluster whose id it has on disk (dissertation, §3.8)";
+        view.raft()
+                .join(
+                        cluster,
+                        bootstrap.participant().founders(cluster.toString()),
+                        parts.observer::logSynced);
+        hasEntered = true;
+        view.identify(cluster);
+    }
+
+    private void resume(ClusterId known, Consumer<RaftConfiguration> applied) throws IOException {
+        new PartialLog(
+                        directory,
+                        known,
+                        self.id(),
+                        RatisConfiguration.entryMaxBytes(parts.settings))
+                .discard();
+        Optional<RaftConfiguration> stored = StoredMembership.members(directory.group(known));
+        stored.ifPresent(applied);
+        view.identify(known);
+        stored.map(Membership::of).ifPresent(status.announcer()::requireOnlyProcess);
+        try {
+            view.raft().start();
+        } catch (CompletionException e) {
+            throw StoredMembership.explain(directory.group(known), e);
+        }
+    }
+
+    private ClusterId form(Bootstrap bootstrap, Discovery discovery) throws IOException {
+        ClusterProposal outcome = bootstrap.await(discovery, waiting);
+        if (outcome.isAdded()) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    parts.hasAutopilot
+                            ? "Found cluster {0} through {1}."
+                            : "Added to cluster {0} by {1}.",
+                    view.name(),
+                    outcome.coordinator());
+        }
+        ClusterId joined = ClusterId.parse(outcome.cluster());
+        directory.join(joined);
+        new GroupFiles(directory, joined).prepare(outcome.members());
+        for (Peer founder : outcome.members()) {
+            bootstrap.reportedBy(founder).ifPresent(it -> parts.common.heard(founder.id(), it));
+        }
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Member {0} is in cluster {1} ({2}).",
+                self.id(),
+                view.name(),
+                joined);
+        return joined;
+    }
+
+    boolean hasEntered() {
+        return hasEntered;
+    }
+
+    /// @param isJoining whether the autopilot has yet to admit this member. Only
+    ///   `cluster.open-timeout` limits that wait.
+    void awaitReady(boolean isJoining) {
+        long begun = System.nanoTime();
+        while (parts.failStop.isRunning()) {
+            if (isServed()) {
+                status.health().learnCapabilities();
+                break;
+            }
+            long waited = System.nanoTime() - begun;
+            if (!isJoining && waited > LEADER_LIMIT.toNanos()) {
+                openWithoutLeader();
+                break;
+            } else if (isJoining && waited > QUIET.toNanos()) {
+                waiting.say(
+                        "Waiting to join cluster "
+                                + view.name()
+                                + ": "
+                                + status.requester().refusal().orElseGet(this::progress));
+                waiting.requireTime();
+            }
+        }
+        end();
+    }
+
+    /// Waits briefly.
+    private boolean isServed() {
+        try {
+            catchUp().get(50, TimeUnit.MILLISECONDS);
+            // This member may be elected at any moment, and then needs the log time.
+            status.otherLeader().map(clock::askClock).ifPresent(CompletableFuture::join);
+            if (status.announcer().isKnown() && view.isMember()) {
+                if (!awaitsVote()) {
+                    return true;
+                }
+                canServe = true;
+            }
+            Thread.sleep(Timing.POLL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.OpenFailed("interrupted while opening", e);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.log(System.Logger.Level.TRACE, "no leader yet", e);
+        }
+        return false;
+    }
+
+    private void openWithoutLeader() {
+        status.announcer()
+                .refusal()
+                .ifPresent(why -> {
+                    throw new ConcordException.OpenFailed(why);
+                });
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "Member {0} started without a leader: it serves only eventual reads"
+                        + " until a majority of the members is reachable.",
+                self.id());
+    }
+
+    private String progress() {
+        return view.raft().term() > 0
+                ? "this member is catching up. If the cluster is gone for good, see concord cluster recover,"
+                        + " or empty data.dir and restart this member."
+                : "no leader has contacted "
+                        + self
+                        + " yet. If the cluster is gone for good, restart this member.";
+    }
+
+    private boolean awaitsVote() {
+        return view.raft()
+                .configuration()
+                .filter(it -> Membership.of(it).awaitsVote(self.id()))
+                .isPresent();
+    }
+
+    /// Records that the member has opened, with or without a leader.
+    private synchronized void end() {
+        hasEnded = true;
+        tick();
+    }
+
+    /// Goes on catching up after an opening without a leader. Called periodically.
+    synchronized void tick() {
+        if (hasEnded && !canServe) {
+            canServe = catchUp().state() == Future.State.SUCCESS;
+        }
+    }
+
+    /// Whether the member has applied the log, and waits for nothing but its vote.
+    boolean canServe() {
+        return canServe;
+    }
+
+    private CompletableFuture<Void> catchUp() {
+        if (caughtUp == null || caughtUp.isCompletedExceptionally()) {
+            caughtUp = barrier.pass(Consistency.LEADER);
+        }
+        return caughtUp;
+    }
+}

@@ -1,0 +1,92 @@
+package concord.raft.members;
+
+import concord.raft.apply.LogClock;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Keeps the log time in step with the leader's, so that this member can continue it if elected.
+public final class ClockSync {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// The minimum time a new leader waits for a slow member to report the log time. Without a
+    /// reply it uses its wall clock, and a wrong wall clock expires leases early.
+    private static final Duration MIN_CLOCK_TIMEOUT = Duration.ofMillis(1_500);
+
+    private final ClusterView view;
+    private final MemberHealth health;
+    private final LogClock clock;
+    private long askedNanos;
+
+    public ClockSync(ClusterView view, MemberHealth health, LogClock clock) {
+        this.view = view;
+        this.health = health;
+        this.clock = clock;
+        this.askedNanos = view.timing.nanos() - INTERVAL_NANOS;
+    }
+
+    /// Called periodically by one thread.
+    public void tick() {
+        Optional<Peer> leader = view.heardLeader();
+        if (leader.isPresent() && view.timing.nanos() - askedNanos > INTERVAL_NANOS) {
+            askedNanos = view.timing.nanos();
+            var unused = askClock(leader.get());
+        }
+    }
+
+    /// Asks the leader for the log time.
+    public CompletableFuture<Void> askClock(Peer leader) {
+        return time(leader, view.raft.term(), view.timeout)
+                .exceptionally(e -> {
+                    health.suspect(leader.id());
+                    LOG.log(
+                            System.Logger.Level.DEBUG,
+                            "cannot get the log time from the leader",
+                            e);
+                    return null;
+                });
+    }
+
+    /// Asks all other members for the log time, unless it is already known. Retries once if none
+    /// replies, because the connections may be new.
+    ///
+    /// @return completes with the first reply, or when all requests have failed
+    public CompletableFuture<Void> learnTime() {
+        return askAll().thenCompose(ignored -> askAll());
+    }
+
+    private CompletableFuture<Void> askAll() {
+        CompletableFuture<Void> learned = new CompletableFuture<>();
+        if (clock.isKnown()) {
+            learned.complete(null);
+            return learned;
+        }
+        Duration timeout =
+                view.timeout.compareTo(MIN_CLOCK_TIMEOUT) > 0 ? view.timeout : MIN_CLOCK_TIMEOUT;
+        CompletableFuture<?>[] answers =
+                view.others().stream()
+                        .map(peer ->
+                                time(peer, view.raft.term() - 1, timeout)
+                                        .thenRun(() -> learned.complete(null)))
+                        .toArray(CompletableFuture[]::new);
+        var unused =
+                CompletableFuture.allOf(answers)
+                        .whenComplete((result, failure) -> learned.complete(null));
+        return learned;
+    }
+
+    private CompletableFuture<Void> time(Peer peer, long assumedTerm, Duration timeout) {
+        long asked = view.timing.nanos();
+        return view.links
+                .askQuickly(peer.address(), PeerCall.CLOCK, new byte[0], timeout)
+                .thenAccept(answer ->
+                        clock.heard(
+                                LogClock.Reading.read(answer, assumedTerm),
+                                Duration.ofNanos(view.timing.nanos() - asked)));
+    }
+}

@@ -1,0 +1,166 @@
+package concord.raft.members;
+
+import concord.core.ClusterSettings;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.request.Seat;
+import concord.raft.autopilot.AutopilotPlanner.Health;
+import concord.raft.autopilot.AutopilotPlanner.MemberState;
+import concord.raft.message.Handshake;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerService;
+import concord.raft.server.Membership;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the [Observation]s of one term, without blocking. Confined to the controller's thread.
+final class ClusterObserver {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+
+    /// Leaves a stopping member time to leave even if another one is down.
+    private static final long DOWN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /// A leaving leader waits a moment, so that its successor is not a member that also leaves.
+    private static final long SUCCESSOR_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final ClusterView view;
+    private final MemberHealth health;
+    private final JoinRequests requests;
+    private final boolean autopilot;
+    private final long graceNanos;
+    private final Map<String, Long> silentSince = new HashMap<>();
+    private final Map<String, Long> unreadySince = new HashMap<>();
+    private final Map<String, Long> leavingSince = new HashMap<>();
+    private final Map<Seat, CompletableFuture<Handshake>> seatProbes = new HashMap<>();
+    private final Set<String> reported = new HashSet<>();
+    private long observedIndex;
+
+    ClusterObserver(
+            Settings settings, ClusterView view, MemberHealth health, JoinRequests requests) {
+        this.view = view;
+        this.health = health;
+        this.requests = requests;
+        this.autopilot = settings.get(ClusterSettings.AUTOPILOT);
+        this.graceNanos = settings.get(ClusterSettings.REPLACE_AFTER).toNanos();
+    }
+
+    Observation observe(RaftConfiguration settled) {
+        if (observedIndex != settled.getLogEntryIndex()) {
+            observedIndex = settled.getLogEntryIndex();
+            reported.clear();
+        }
+        long now = view.timing.nanos();
+        requests.expire(now);
+        Membership membership = Membership.of(settled);
+        List<String> names = Membership.names(membership.all());
+        Map<String, Endpoint> addresses = new HashMap<>();
+        names.forEach(id -> view.addresses.of(id).ifPresent(it -> addresses.put(id, it)));
+        return new Observation(
+                view.self.id(),
+                membership,
+                names.stream().filter(health::isReady).collect(Collectors.toSet()),
+                addresses,
+                autopilot ? requests.applicants(membership) : atVacantSeats(membership),
+                autopilot && isUnanimous()
+                        ? states(names, Membership.names(membership.voters()), now)
+                        : List.of(),
+                Instant.now());
+    }
+
+    /// Logs an obstacle once in each configuration.
+    void report(System.Logger.Level level, String subject, @Nullable String why) {
+        if (reported.add(subject + String.valueOf(why).replaceAll("\\d", ""))) { // times vary
+            LOG.log(level, subject + why);
+        }
+    }
+
+    private List<Peer> atVacantSeats(Membership membership) {
+        List<Seat> vacant = membership.metadata().seats().stream().filter(Seat::isVacant).toList();
+        seatProbes.keySet().retainAll(vacant);
+        List<Peer> found = new ArrayList<>();
+        for (Seat seat : vacant) {
+            Endpoint address = Seats.address(seat);
+            CompletableFuture<Handshake> probe =
+                    seatProbes.computeIfAbsent(
+                            seat, it -> Handshake.ask(view.links, address, Newcomers.CALL_LIMIT));
+            try {
+                if (probe.isDone() && seatProbes.remove(seat, probe)) {
+                    Planner.requireNew(probe.join().node(), membership);
+                    found.add(new Peer(probe.join().node(), address));
+                }
+            } catch (CompletionException | ConcordException e) {
+                report(
+                        System.Logger.Level.INFO,
+                        "Waiting for the new member at " + address + ": ",
+                        PeerService.reason(e));
+            }
+        }
+        return found;
+    }
+
+    /// A member without the autopilot would not return after it was dropped.
+    private boolean isUnanimous() {
+        List<String> manual = health.withoutAutopilot();
+        if (!manual.isEmpty()) {
+            report(
+                    System.Logger.Level.WARNING,
+                    "The autopilot changes nothing while " + JoinRequests.lacking(manual),
+                    ".");
+        }
+        return manual.isEmpty();
+    }
+
+    private List<MemberState> states(List<String> members, List<String> voters, long now) {
+        silentSince.keySet().retainAll(members);
+        unreadySince.keySet().retainAll(members);
+        leavingSince.keySet().retainAll(voters);
+        return members.stream().map(id -> state(id, voters.contains(id), now)).toList();
+    }
+
+    private MemberState state(String id, boolean votes, long now) {
+        boolean isLeaving = requests.isLeaving(id);
+        long leaving = lasted(leavingSince, id, votes && isLeaving, now);
+        return id.equals(view.self.id())
+                ? new MemberState(id, votes, Health.READY, leaving > SUCCESSOR_NANOS)
+                : new MemberState(id, votes, grade(id, votes, now), isLeaving);
+    }
+
+    private Health grade(String id, boolean votes, long now) {
+        boolean isReady = health.isReady(id) && (votes || health.canServe(id));
+        long unready = lasted(unreadySince, id, !isReady, now);
+        long unheard = lasted(silentSince, id, health.lag(id) < 0, now);
+        // A learner that installs a large snapshot answers only probes.
+        if (unheard > graceNanos && (votes || health.isMissing(id))) {
+            return Health.GONE;
+        }
+        if (unready < 0) {
+            return Health.READY;
+        }
+        // A leaving voter waits that long in all, however many learners join meanwhile.
+        boolean isLate =
+                !votes && leavingSince.values().stream().anyMatch(it -> now - it > DOWN_NANOS);
+        return isLate || unready > Math.min(graceNanos, DOWN_NANOS) ? Health.DOWN : Health.UNSURE;
+    }
+
+    /// For how long a condition has held for a member, or -1 if it does not.
+    private static long lasted(Map<String, Long> since, String id, boolean holds, long now) {
+        if (holds) {
+            return now - since.computeIfAbsent(id, first -> now);
+        }
+        since.remove(id);
+        return -1;
+    }
+}

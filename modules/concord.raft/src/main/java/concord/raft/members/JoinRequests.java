@@ -1,0 +1,123 @@
+package concord.raft.members;
+
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.raft.message.Reply.Standing;
+import concord.raft.message.Reply.Verdict;
+import concord.raft.peer.Peer;
+import concord.raft.server.Membership;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Answers and collects the requests to the autopilot. It keeps nothing that a new leader needs:
+/// members repeat their requests until they are met.
+public final class JoinRequests {
+
+    /// A request that is not repeated within this time has been given up.
+    private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private record Pending(Peer peer, boolean isLeaving, long nanos) {}
+
+    private final ClusterView view;
+    private final MemberHealth health;
+    private final Newcomers newcomers;
+    private final Map<String, Pending> pending = new ConcurrentHashMap<>();
+
+    public JoinRequests(ClusterView view, MemberHealth health, Newcomers newcomers) {
+        this.view = view;
+        this.health = health;
+        this.newcomers = newcomers;
+    }
+
+    /// Handles [concord.raft.message.Message.JoinOrLeave]. Blocks.
+    public Verdict answer(Peer asker, boolean isLeaving) {
+        Optional<RaftConfiguration> newest = view.raft.configuration();
+        if (view.leads().isEmpty() || newest.isEmpty()) {
+            return new Verdict(
+                    Standing.ASK_LEADER,
+                    health.otherLeader().map(it -> it.address().toString()).orElse(""));
+        }
+        boolean isSettled = view.raft.settled().equals(newest);
+        List<String> members = Membership.names(Membership.everyone(newest.get()));
+        boolean isMember = members.contains(asker.id());
+        if (isLeaving) {
+            if (isSettled && !isMember) {
+                pending.remove(asker.id());
+                return Verdict.of(Standing.OUT);
+            }
+            note(asker, true);
+            // The last member stays until all others have had their answer.
+            boolean isLast = isSettled && members.size() == 1 && pending.size() == 1;
+            return Verdict.of(isLast ? Standing.OUT : Standing.IN);
+        }
+        if (isMember) {
+            pending.remove(asker.id());
+            return view.others().stream()
+                    .filter(it -> it.id().equals(asker.id()) && !it.equals(asker))
+                    .findAny()
+                    .map(it ->
+                            new Verdict(
+                                    Standing.REFUSED,
+                                    "the cluster knows that member at "
+                                            + it.address()
+                                            + ". If it runs there, this data.dir is a copy: empty it"))
+                    .orElse(Verdict.of(Standing.IN));
+        }
+        if (Membership.of(newest.get()).metadata().removed().contains(asker.id())) {
+            return Verdict.of(isSettled ? Standing.REMOVED : Standing.IN);
+        }
+        return admit(asker, members.size());
+    }
+
+    private Verdict admit(Peer applicant, int members) {
+        if (members >= Cluster.MAX_INSTANCES) {
+            return new Verdict(
+                    Standing.REFUSED,
+                    "the cluster has "
+                            + members
+                            + " members, which is the limit; use the client for more instances");
+        }
+        List<String> manual = health.withoutAutopilot();
+        if (!manual.isEmpty()) {
+            return new Verdict(Standing.REFUSED, lacking(manual));
+        }
+        try {
+            newcomers.verify(applicant);
+        } catch (ConcordException e) {
+            return new Verdict(Standing.REFUSED, String.valueOf(e.getMessage()));
+        }
+        note(applicant, false);
+        return Verdict.of(Standing.IN);
+    }
+
+    static String lacking(List<String> manual) {
+        return "cluster.autopilot is off on " + String.join(", ", manual);
+    }
+
+    private void note(Peer asker, boolean isLeaving) {
+        pending.put(asker.id(), new Pending(asker, isLeaving, view.timing.nanos()));
+    }
+
+    List<Peer> applicants(Membership membership) {
+        return pending.values().stream()
+                .filter(it -> !it.isLeaving)
+                .map(Pending::peer)
+                .filter(it ->
+                        membership.find(it.id()).isEmpty()
+                                && !membership.metadata().removed().contains(it.id()))
+                .toList();
+    }
+
+    boolean isLeaving(String id) {
+        Pending request = pending.get(id);
+        return request != null && request.isLeaving;
+    }
+
+    void expire(long now) {
+        pending.values().removeIf(it -> now - it.nanos > REQUEST_NANOS);
+    }
+}

@@ -1,0 +1,299 @@
+package concord.raft.members;
+
+import concord.core.spi.PeerReport;
+import concord.raft.bootstrap.CommonCapabilities;
+import concord.raft.health.HealthReport;
+import concord.raft.message.Handshake;
+import concord.raft.net.Followers;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The one view of the other members' health: what they answer to probes and, on the leader, how
+/// far they are behind.
+public final class MemberHealth {
+
+    static final String SILENT = "does not answer";
+
+    /// The most entries that writes may have to wait for a follower to catch up on.
+    private static final long MAX_LAG = 100;
+
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// For a member that answers on an unbroken stream, and so has nothing new to report.
+    private static final long CALM_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /// Only the leader needs to know soon that a learner is gone.
+    private static final long LEARNER_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long INQUIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// Longer than a probe's timeout, because the other member may be starting too.
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(2);
+
+    /// This many consecutive missed probes indicate a partition rather than a pause.
+    private static final int PARTITION_MISSES = 3;
+
+    /// An unresponsive member.
+    ///
+    /// @param count the number of consecutive missed probes
+    /// @param why the failure of the first one
+    private record Misses(int count, String why) {
+        Misses longer() {
+            return new Misses(count + 1, why);
+        }
+
+        boolean isPartition() {
+            return count >= PARTITION_MISSES;
+        }
+    }
+
+    /// A probe that was answered.
+    ///
+    /// @param session see [concord.raft.peer.Links#session]
+    private record Answer(long session, long nanos) {}
+
+    private final ClusterView view;
+    private final Followers followers;
+    private final CommonCapabilities common;
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final Map<String, Misses> silent = new ConcurrentHashMap<>();
+    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, PeerReport> reports = new ConcurrentHashMap<>();
+    private final Map<String, Handshake> handshakes = new ConcurrentHashMap<>();
+
+    // Confined to the thread that ticks.
+    private long lastProbe;
+    private long askedLearners;
+    private long hadLeader;
+    private long lastInquiry;
+    private boolean everHadLeader;
+
+    public MemberHealth(ClusterView view, Followers followers, CommonCapabilities common) {
+        this.view = view;
+        this.followers = followers;
+        this.common = common;
+        this.hadLeader = view.timing.nanos();
+        this.askedLearners = hadLeader - LEARNER_PROBE_INTERVAL_NANOS;
+        this.lastProbe = askedLearners;
+        this.lastInquiry = askedLearners;
+    }
+
+    /// Sends the probes that are due. Called periodically by one thread.
+    public void tick() {
+        long now = view.timing.nanos();
+        if (view.isLeading() || view.heardLeader().isPresent()) {
+            hadLeader = now;
+            everHadLeader = true;
+        }
+        noteMembers();
+        probeMembers(now);
+    }
+
+    private void noteMembers() {
+        if (view.isMember()) {
+            common.members(view.members().names());
+        }
+    }
+
+    /// The leader, if it is known, reachable and not this member.
+    public Optional<Peer> otherLeader() {
+        return view.heardLeader().filter(leader -> unreachable(leader.id()).isEmpty());
+    }
+
+    /// Whether this member leads, or reaches its leader.
+    boolean hasLeader() {
+        return view.isLeading() || otherLeader().isPresent();
+    }
+
+    /// Has a member probed soon, since another call to it has failed.
+    void suspect(String id) {
+        answers.remove(id);
+    }
+
+    /// Whether this member once had a leader and has now been without one long enough to
+    /// investigate.
+    public boolean isWithoutLeader() {
+        return everHadLeader && view.timing.nanos() - hadLeader > 2 * view.timeout.toNanos();
+    }
+
+    /// Rate-limits the investigation: returns true once per interval while there is no leader.
+    public boolean shouldAskWhyNoLeader() {
+        long now = view.timing.nanos();
+        boolean isLost = isWithoutLeader() && now - lastInquiry > INQUIRY_INTERVAL_NANOS;
+        if (isLost) {
+            lastInquiry = now;
+        }
+        return isLost;
+    }
+
+    /// Probes every member for its handshake, which shows that it is alive and reports its
+    /// capabilities. A member that returns after a partition gets a new connection, because TCP
+    /// retransmits on the old one at ever longer intervals.
+    private void probeMembers(long now) {
+        if (now - lastProbe < PROBE_INTERVAL_NANOS) {
+            return;
+        }
+        lastProbe = now;
+        List<Peer> others = view.others();
+        forgetAllBut(others);
+        boolean asksLearners =
+                view.isLeading()
+                        || (!isWithoutLeader()
+                                && now - askedLearners > LEARNER_PROBE_INTERVAL_NANOS);
+        if (asksLearners) {
+            askedLearners = now;
+        }
+        for (Peer peer : asksLearners ? others : view.otherVoters()) {
+            if (isDue(peer, now) && asked.add(peer.id())) {
+                answers.remove(peer.id());
+                var unused =
+                        hello(peer, view.timeout)
+                                .whenComplete((isMember, failure) -> {
+                                    asked.remove(peer.id());
+                                    if (failure != null) {
+                                        silent(peer, PeerService.reason(failure));
+                                    } else if (!isMember) {
+                                        silent(peer, "a different member answers at that address");
+                                    } else {
+                                        heard(peer);
+                                    }
+                                });
+            }
+        }
+    }
+
+    private void forgetAllBut(List<Peer> others) {
+        List<String> names = others.stream().map(Peer::id).toList();
+        Stream.of(silent, answers, reports, handshakes)
+                .forEach(known -> known.keySet().retainAll(names));
+    }
+
+    private boolean isDue(Peer peer, long now) {
+        Answer last = answers.get(peer.id());
+        return last == null
+                || !canServe(peer.id())
+                || last.session == 0
+                || last.session != view.links.session(peer.address())
+                || now - last.nanos > CALM_PROBE_INTERVAL_NANOS
+                || isWithoutLeader();
+    }
+
+    /// Waits for the missing reports, so that the first write can already use the newest format.
+    public void learnCapabilities() {
+        noteMembers();
+        List<CompletableFuture<Boolean>> replies =
+                view.others().stream()
+                        .filter(it -> common.awaits(it.id()))
+                        .map(peer -> hello(peer, GREETING_TIMEOUT).exceptionally(failure -> false))
+                        .toList();
+        replies.forEach(CompletableFuture::join);
+    }
+
+    /// Completes with whether the expected member replied.
+    private CompletableFuture<Boolean> hello(Peer peer, Duration timeout) {
+        Instant sent = Instant.ofEpochMilli(System.currentTimeMillis());
+        return view.links
+                .askQuickly(peer.address(), PeerCall.HELLO, new byte[0], timeout)
+                .thenApply(Handshake::read)
+                .thenApply(told -> {
+                    boolean isMember = view.isFrom(peer.id(), told);
+                    // A majority can elect a leader before the last founder has entered the
+                    // cluster.
+                    if (isMember
+                            || (told.node().equals(peer.id()) && told.agreed().equals(view.id()))) {
+                        common.heard(told);
+                    }
+                    if (isMember) {
+                        handshakes.put(peer.id(), told);
+                        reports.put(peer.id(), told.report(sent, Instant.now()));
+                    }
+                    return isMember;
+                });
+    }
+
+    List<PeerReport> peerReports() {
+        return view.others().stream()
+                .map(Peer::id)
+                .sorted()
+                .flatMap(id -> Stream.ofNullable(reports.get(id)))
+                .toList();
+    }
+
+    private void silent(Peer peer, String why) {
+        silent.merge(peer.id(), new Misses(1, why), (known, first) -> known.longer());
+    }
+
+    private void heard(Peer peer) {
+        answers.put(peer.id(), new Answer(view.links.session(peer.address()), view.timing.nanos()));
+        @Nullable Misses ended = silent.remove(peer.id());
+        if (ended != null && ended.isPartition()) {
+            view.links.bulk(peer.address()).renew();
+        }
+    }
+
+    /// The reason a member is unreachable, if it has missed several probes.
+    public Optional<String> unreachable(String id) {
+        return Optional.ofNullable(silent.get(id)).filter(Misses::isPartition).map(Misses::why);
+    }
+
+    /// Whether a member is unreachable or stalled.
+    public boolean isMissing(String id) {
+        return unreachable(id).isPresent() || report(id).isStalled();
+    }
+
+    /// What a member has last reported about itself.
+    public HealthReport report(String id) {
+        return Optional.ofNullable(handshakes.get(id))
+                .map(Handshake::health)
+                .orElse(HealthReport.UNREPORTED);
+    }
+
+    /// Whether a member has reported that it can serve.
+    public boolean canServe(String id) {
+        return handshakes.containsKey(id) && report(id).canServe();
+    }
+
+    /// The members that last reported that they have no autopilot.
+    public List<String> withoutAutopilot() {
+        return handshakes.values().stream()
+                .filter(it -> !it.autopilot())
+                .map(Handshake::node)
+                .sorted()
+                .toList();
+    }
+
+    /// A follower's lag in committed entries; -1 if it is unresponsive or stalled.
+    long lag(String id) {
+        return report(id).isStalled()
+                ? -1
+                : followers.lag(id, view.raft.committedIndex(), view.timeout);
+    }
+
+    /// The reason why writes would stall if they had to wait for a follower.
+    Optional<String> problem(String id) {
+        if (report(id).isStalled()) {
+            return Optional.of("is stalled");
+        }
+        long lag = lag(id);
+        return lag >= 0 && lag <= MAX_LAG
+                ? Optional.empty()
+                : Optional.of(lag < 0 ? SILENT : "is " + lag + " entries behind");
+    }
+
+    /// Whether a member could vote and acknowledge a write now.
+    boolean isReady(String id) {
+        return problem(id).isEmpty() && followers.canVote(id);
+    }
+}

@@ -1,0 +1,205 @@
+package concord.raft.members;
+
+import concord.core.ClusterSettings;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.raft.message.Message;
+import concord.raft.message.Reply;
+import concord.raft.peer.Peer;
+import concord.raft.server.Membership;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// The only writer of the configuration. While this member leads, one thread observes the cluster,
+/// asks the [Planner], and applies one step at a time. An operator's command waits for its turn.
+public final class MembershipController implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final long INTERVAL_MILLIS = 100;
+
+    /// How long a command waits for the change before it.
+    private static final Duration TURN_LIMIT = Duration.ofSeconds(5);
+
+    /// How long it waits for one that an earlier leader has begun.
+    private static final Duration SETTLE_LIMIT = Duration.ofSeconds(2);
+
+    static final Duration CHANGE_LIMIT = Duration.ofMinutes(30);
+
+    /// A member that reads only older commands knows neither learners nor seats.
+    private static final int SEATS_FORMAT = 6;
+
+    private record Submitted(Message.Command command, CompletableFuture<Reply> reply) {}
+
+    private final ClusterView view;
+    private final MemberHealth health;
+    private final Newcomers newcomers;
+    private final LeadershipTransfer leadership;
+    private final Planner planner;
+    private final Supplier<ClusterObserver> observers;
+    private final SynchronousQueue<Submitted> commands = new SynchronousQueue<>(true);
+    private final BackgroundTask thread = new BackgroundTask();
+    private volatile boolean isClosed;
+
+    public MembershipController(
+            Settings settings,
+            ClusterView view,
+            MemberHealth health,
+            Newcomers newcomers,
+            JoinRequests requests) {
+        this.view = view;
+        this.health = health;
+        this.newcomers = newcomers;
+        this.leadership = new LeadershipTransfer(view, health);
+        this.planner =
+                new Planner(
+                        settings.get(ClusterSettings.AUTOPILOT),
+                        settings.get(ClusterSettings.VOTERS));
+        this.observers = () -> new ClusterObserver(settings, view, health, requests);
+    }
+
+    /// Starts the thread if this member has become the leader. Called periodically.
+    public void tick() {
+        term().ifPresent(term -> thread.start(() -> lead(term)));
+    }
+
+    private OptionalLong term() {
+        return isClosed ? OptionalLong.empty() : view.leads();
+    }
+
+    /// Has a command carried out, and waits for that.
+    Reply execute(Message.Command command) {
+        Submitted submitted = new Submitted(command, new CompletableFuture<>());
+        long begun = view.timing.nanos();
+        try {
+            do {
+                if (term().isEmpty()) {
+                    return new Reply.NotLeader();
+                } else if (view.timing.nanos() - begun > TURN_LIMIT.toNanos()) {
+                    throw MembershipReplies.inProgress();
+                }
+                tick();
+            } while (!commands.offer(submitted, INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
+            return submitted.reply.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.Unavailable(
+                    "interrupted while waiting for the membership change, which may still take effect",
+                    e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ConcordException refusal
+                    ? refusal
+                    : new ConcordException.Internal("the membership change failed", e.getCause());
+        }
+    }
+
+    private void lead(long term) {
+        ClusterObserver observer = observers.get();
+        try {
+            while (term().orElse(0) == term) {
+                view.raft.settled().ifPresent(it -> reconcile(it, observer));
+                Submitted next = commands.poll(INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                if (next != null) {
+                    var unused =
+                            next.reply.completeAsync(
+                                    () -> carryOut(next.command, observer), Runnable::run);
+                }
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Takes any step that is due, so that one which keeps failing holds up no other.
+    private void reconcile(RaftConfiguration settled, ClusterObserver observer) {
+        List<Planner.Step> due = planner.plan(observer.observe(settled));
+        try {
+            if (!due.isEmpty()) {
+                apply(settled, due.get(ThreadLocalRandom.current().nextInt(due.size())));
+            }
+        } catch (ConcordException e) {
+            observer.report(
+                    System.Logger.Level.INFO,
+                    "A change of the members has to wait: ",
+                    e.getMessage());
+        }
+    }
+
+    private Reply carryOut(Message.Command command, ClusterObserver observer) {
+        view.timing.await(SETTLE_LIMIT, () -> term().isEmpty() || view.raft.settled().isPresent());
+        if (term().isEmpty()) {
+            return new Reply.NotLeader();
+        }
+        RaftConfiguration settled = view.raft.settled().orElseThrow(MembershipReplies::inProgress);
+        Planner.Step step = planner.plan(observer.observe(settled), command);
+        if (command instanceof Message.ChangeSeat) {
+            newcomers.common().requireRead(SEATS_FORMAT);
+        }
+        try {
+            apply(settled, step);
+        } catch (ConcordException.Unavailable e) {
+            if (step instanceof Planner.Reconfigure || term().isPresent()) {
+                throw e;
+            }
+            return new Reply.NotLeader(); // a transfer has ended with another leader
+        }
+        if (command instanceof Message.Add add && step instanceof Planner.Reconfigure change) {
+            return new Reply.Added(add.atOnce() && change.next().find(add.replaces()).isEmpty());
+        }
+        return step instanceof Planner.Resign ? new Reply.NotLeader() : new Reply.Done();
+    }
+
+    private void apply(RaftConfiguration settled, Planner.Step step) {
+        switch (step) {
+            case Planner.Reconfigure change -> reconfigure(settled, change);
+            case Planner.Transfer(String to) -> leadership.handTo(to);
+            case Planner.Resign(List<RaftPeer> remaining) -> {
+                Set<String> absent =
+                        new MajorityCheck(view, health)
+                                .require(settled.getCurrentPeers(), remaining);
+                Optional<String> successor = leadership.successor(id -> !absent.contains(id));
+                if (successor.isEmpty()) {
+                    throw new ConcordException.Unavailable(
+                            "no other member answers "
+                                    + view.self.id()
+                                    + ", so none can take over as leader; nothing was changed");
+                }
+                leadership.handTo(successor.get());
+            }
+        }
+    }
+
+    private void reconfigure(RaftConfiguration settled, Planner.Reconfigure change) {
+        Membership before = Membership.of(settled);
+        List<RaftPeer> voters = change.next().voters();
+        assert !voters.isEmpty()
+                        && voters.stream().filter(it -> !before.all().contains(it)).count() <= 1
+                : "a change adds at most one voter that was no learner (dissertation, §4.2.1)";
+        change.invited().ifPresent(it -> newcomers.invite(it, settled.getLogEntryIndex()));
+        voters.stream()
+                .filter(before.learners()::contains)
+                .flatMap(it -> Peer.of(it).stream())
+                .forEach(newcomers::requireServing);
+        new MajorityCheck(view, health).require(before.voters(), voters);
+        MembershipReplies.awaitChange(view.raft.change(settled, change.next()), CHANGE_LIMIT);
+        if (!change.news().isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, change.news());
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,101 @@
+package concord.raft.members;
+
+import concord.core.ConcordException;
+import concord.raft.bootstrap.CommonCapabilities;
+import concord.raft.health.HealthReport;
+import concord.raft.message.Handshake;
+import concord.raft.message.Message;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/// The leader's calls to a member that is about to join or to vote. They block.
+///
+/// @param heldBytes the memory that the data takes
+public record Newcomers(ClusterView view, CommonCapabilities common, LongSupplier heldBytes) {
+
+    static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+
+    /// How long to wait for a new member to listen: it may have only just started.
+    private static final Duration GREETING_LIMIT = Duration.ofSeconds(10);
+
+    private static final Duration GREETING_PAUSE = Duration.ofMillis(100);
+    private static final Duration JOIN_LIMIT = Duration.ofSeconds(30);
+
+    /// Asks afresh, since the learner may have restarted after its last report.
+    void requireServing(Peer learner) {
+        HealthReport health = hello(learner.address()).health();
+        if (!health.canServe()) {
+            throw new ConcordException.ConditionFailed(
+                    learner.id()
+                            + " gets no vote before it can serve: "
+                            + (health.isOpening() ? "it is still opening" : health.problem()));
+        }
+    }
+
+    /// Checks that a member which asks to join is reachable, and fits into this cluster.
+    void verify(Peer peer) {
+        verify(peer, hello(peer.address()));
+    }
+
+    private void verify(Peer peer, Handshake other) {
+        if (!other.node().equals(peer.id())) {
+            throw new ConcordException.InvalidRequest(
+                    peer.address() + " is member " + other.node() + ", not " + peer.id());
+        }
+        if (other.isMember() && !other.cluster().equals(view.id())) {
+            throw new ConcordException.Unavailable(
+                    peer
+                            + " belongs to another cluster, "
+                            + other.name()
+                            + " ("
+                            + other.cluster()
+                            + "); start it with an empty data.dir");
+        }
+        common.requireReads(peer.id(), other.capabilities());
+        common.requireRoom(peer.id(), other.capabilities(), heldBytes.getAsLong());
+        if (!other.health().problem().isEmpty()) {
+            throw new ConcordException.Unavailable(
+                    peer.id() + " cannot serve: " + other.health().problem());
+        }
+        common.heard(other);
+    }
+
+    /// Verifies the new member and tells it which cluster to join.
+    ///
+    /// @param membersAt the log index of a committed configuration without the new member
+    void invite(Peer peer, long membersAt) {
+        Handshake other = greet(peer);
+        verify(peer, other);
+        if (!other.isMember()) {
+            Message invite = new Message.Invite(view.id(), view.name, membersAt, view.raft.term());
+            MembershipReplies.await(
+                    invite.send(view.links, peer.address(), CALL_LIMIT),
+                    CALL_LIMIT.plusSeconds(1),
+                    "the join request to the new member");
+            if (!view.timing.await(JOIN_LIMIT, () -> hello(peer.address()).isMember())) {
+                throw new ConcordException.Unavailable(peer + " did not join in time");
+            }
+        }
+    }
+
+    private Handshake hello(Endpoint address) {
+        return MembershipReplies.await(
+                Handshake.ask(view.links, address, CALL_LIMIT),
+                CALL_LIMIT.plusSeconds(1),
+                "the handshake with the new member");
+    }
+
+    private Handshake greet(Peer peer) {
+        try {
+            return view.timing.retry(GREETING_LIMIT, GREETING_PAUSE, () -> hello(peer.address()));
+        } catch (ConcordException.Unavailable e) {
+            throw new ConcordException.Unavailable(
+                    ("no member answers at %s, and nothing was changed; start %s with an empty data.dir"
+                                    + " and check that %s can reach that address: %s")
+                            .formatted(peer.address(), peer.id(), view.self.id(), e.getMessage()),
+                    e);
+        }
+    }
+}

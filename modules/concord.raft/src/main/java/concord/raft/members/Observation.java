@@ -1,0 +1,26 @@
+package concord.raft.members;
+
+import concord.raft.autopilot.AutopilotPlanner.MemberState;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.server.Membership;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// All that the leader knows when it plans.
+///
+/// @param membership the newest configuration, which is committed and not joint
+/// @param caughtUp the followers that could vote and acknowledge a write now
+/// @param addresses where the members have last been reached
+/// @param applicants the instances that ask to join, or that answer at a vacant seat
+/// @param states the members as the autopilot sees them; empty unless all have it turned on
+record Observation(
+        String leader,
+        Membership membership,
+        Set<String> caughtUp,
+        Map<String, Endpoint> addresses,
+        List<Peer> applicants,
+        List<MemberState> states,
+        Instant time) {}

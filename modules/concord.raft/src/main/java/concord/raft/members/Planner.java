@@ -1,0 +1,226 @@
+package concord.raft.members;
+
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.Quorum;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
+import concord.raft.autopilot.AutopilotPlanner;
+import concord.raft.message.Message;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.server.Membership;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeer;
+
+/// Decides every change of the members, as a pure function of an [Observation].
+///
+/// @param autopilot `cluster.autopilot`
+/// @param voters `cluster.voters`
+record Planner(boolean autopilot, int voters) {
+
+    /// What the leader should do.
+    sealed interface Step {}
+
+    /// Change the configuration.
+    ///
+    /// @param invited a new member that has yet to be told of the cluster
+    /// @param news a sentence to log afterwards, or empty
+    record Reconfigure(Membership next, Optional<Peer> invited, String news) implements Step {
+
+        Reconfigure(Membership next) {
+            this(next, Optional.empty(), "");
+        }
+    }
+
+    /// Transfer leadership to this voter.
+    record Transfer(String to) implements Step {}
+
+    /// Leave the leader's own removal to any successor, provided that these voters can go on.
+    record Resign(List<RaftPeer> remaining) implements Step {}
+
+    /// The step for an operator's command.
+    ///
+    /// @throws ConcordException if the command is refused
+    Step plan(Observation seen, Message.Command command) {
+        Membership before = seen.membership();
+        return switch (command) {
+            case Message.Add add -> add(seen, add);
+            case Message.Remove(String id) ->
+                    id.equals(seen.leader())
+                            ? new Resign(without(id, before).voters())
+                            : new Reconfigure(without(id, before));
+            case Message.Transfer(String id) -> {
+                requireMember(id, before.all());
+                if (Membership.names(before.learners()).contains(id)) {
+                    throw new ConcordException.InvalidRequest(
+                            id
+                                    + " is a learner and cannot lead; the voters are "
+                                    + names(before.voters()));
+                }
+                yield new Transfer(id);
+            }
+            case Message.ChangeSeat(Seating.Change change, Seat seat) -> {
+                if (autopilot && change != Seating.Change.CANCEL) {
+                    throw new ConcordException.InvalidRequest(
+                            "cluster.autopilot adds, promotes and moves the members; start an instance, or raise cluster.voters");
+                }
+                yield new Reconfigure(Seats.change(before, change, seat, seen.caughtUp()));
+            }
+        };
+    }
+
+    /// The steps that are due without a command. Each starts from the observed configuration, so
+    /// only one can be taken.
+    List<Step> plan(Observation seen) {
+        Stream<Step> members =
+                autopilot
+                        ? steer(seen).stream()
+                        : seen.membership().seats().stream().flatMap(it -> fill(it, seen).stream());
+        return Stream.concat(readdress(seen).stream(), members).toList();
+    }
+
+    private Step add(Observation seen, Message.Add add) {
+        Peer peer =
+                new Peer(add.id(), Endpoint.parse("the address of the new member", add.address()));
+        Membership before = seen.membership();
+        requireNew(add.id(), before);
+        requireRoom(before.voters(), add.replaces());
+        // A smaller cluster works only while all are up, so two changes lose nothing there.
+        boolean atOnce = add.atOnce() && before.voters().size() >= 3;
+        if (atOnce && add.replaces().equals(seen.leader())) {
+            return new Resign(before.voters());
+        }
+        Membership rest = atOnce ? without(add.replaces(), before) : before;
+        return new Reconfigure(rest.withVoter(peer.toRaftPeer()), Optional.of(peer), "");
+    }
+
+    private static Optional<Step> readdress(Observation seen) {
+        Membership next =
+                seen.membership()
+                        .map(peer -> {
+                            Endpoint now = seen.addresses().get(Membership.name(peer));
+                            return now == null
+                                    ? peer
+                                    : RaftPeer.newBuilder(peer).setAddress(now.toString()).build();
+                        });
+        return addresses(next).equals(addresses(seen.membership()))
+                ? Optional.empty()
+                : Optional.of(
+                        new Reconfigure(
+                                next,
+                                Optional.empty(),
+                                "Member addresses changed: " + addresses(next) + "."));
+    }
+
+    private static List<String> addresses(Membership members) {
+        return members.all().stream().map(peer -> peer.getId() + "@" + peer.getAddress()).toList();
+    }
+
+    private static Optional<Step> fill(Seat seat, Observation seen) {
+        Membership before = seen.membership();
+        for (Peer peer : seen.applicants()) {
+            if (seat.isVacant() && peer.address().equals(Seats.address(seat))) {
+                Membership next =
+                        before.withLearner(peer.toRaftPeer())
+                                .with(new Seat(seat.number(), peer.id(), "", seat.votes()));
+                return Optional.of(
+                        new Reconfigure(
+                                next,
+                                Optional.of(peer),
+                                "Member " + peer + " has joined as a learner."));
+            }
+        }
+        if (before.awaitsVote(seat.name())
+                && seen.caughtUp().contains(seat.name())
+                && before.voters().size() < Cluster.MAX_MEMBERS) {
+            Membership next = Seats.change(before, Seating.Change.PROMOTE, seat, seen.caughtUp());
+            return Optional.of(
+                    new Reconfigure(
+                            next,
+                            Optional.empty(),
+                            "Member " + seat.name() + " has caught up, and votes."));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Step> steer(Observation seen) {
+        List<String> applicants = seen.applicants().stream().map(Peer::id).toList();
+        return AutopilotPlanner.plan(seen.leader(), seen.states(), applicants, voters)
+                .map(step ->
+                        switch (step) {
+                            case AutopilotPlanner.HandOver(String to) -> new Transfer(to);
+                            case AutopilotPlanner.Change change ->
+                                    new Reconfigure(after(change, seen));
+                        });
+    }
+
+    private static Membership after(AutopilotPlanner.Change change, Observation seen) {
+        Membership before = seen.membership();
+        List<RaftPeer> all =
+                Stream.concat(
+                                before.all().stream(),
+                                seen.applicants().stream().map(Peer::toRaftPeer))
+                        .toList();
+        return new Membership(
+                all.stream().filter(it -> change.voters().contains(Membership.name(it))).toList(),
+                all.stream().filter(it -> change.learners().contains(Membership.name(it))).toList(),
+                before.metadata().deciding(new Quorum.Decision(seen.time(), change.reason())));
+    }
+
+    /// The autopilot would admit a removed member again, unless the metadata names it.
+    private Membership without(String id, Membership before) {
+        requireMember(id, before.all());
+        Membership after = before.without(id);
+        if (after.voters().isEmpty()) {
+            throw new ConcordException.InvalidRequest(
+                    id
+                            + " is the last "
+                            + (after.learners().isEmpty() ? "member" : "voter")
+                            + "; a cluster needs one");
+        }
+        return autopilot ? after.with(after.metadata().removing(id)) : after;
+    }
+
+    static void requireNew(String id, Membership membership) {
+        if (membership.find(id).isPresent()) {
+            throw new ConcordException.ConditionFailed(
+                    "member " + id + " already exists; remove it first, or choose another name");
+        }
+    }
+
+    /// Enforces the member limit. A replacement may exceed it by one temporarily, so that the
+    /// number of voters never drops.
+    static void requireRoom(Collection<RaftPeer> before, String replaced) {
+        boolean isReplaced =
+                before.stream().anyMatch(peer -> peer.getId().toString().equals(replaced));
+        if (!isReplaced || before.size() > Cluster.MAX_MEMBERS) {
+            requireRoom(before.size());
+        }
+    }
+
+    static void requireRoom(int members) {
+        if (members >= Cluster.MAX_MEMBERS) {
+            throw new ConcordException.InvalidRequest(
+                    "there are "
+                            + members
+                            + " members; more than "
+                            + Cluster.MAX_MEMBERS
+                            + " only make writes slower");
+        }
+    }
+
+    private static void requireMember(String id, Collection<RaftPeer> peers) {
+        if (peers.stream().noneMatch(peer -> peer.getId().toString().equals(id))) {
+            throw new ConcordException.NotFound(
+                    "there is no member " + id + "; the members are " + names(peers));
+        }
+    }
+
+    private static String names(Collection<RaftPeer> peers) {
+        return String.join(", ", Membership.names(peers));
+    }
+}

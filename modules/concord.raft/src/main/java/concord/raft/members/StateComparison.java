@@ -1,0 +1,115 @@
+package concord.raft.members;
+
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.raft.apply.StateCheck;
+import concord.raft.bootstrap.CommonCapabilities;
+import concord.raft.commit.LogEntry;
+import concord.raft.message.Message;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// Compares the members' states, on the leader, and stops those that differ from the majority.
+public final class StateComparison {
+
+    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CHECK_LIMIT = Duration.ofSeconds(60);
+
+    private final ClusterView view;
+    private final StateCheck check;
+    private final CommonCapabilities common;
+    private final Observer observer;
+    private final long intervalNanos;
+    private final BackgroundTask periodic = new BackgroundTask();
+    private long checkedNanos;
+
+    /// @param interval zero for no periodic comparison
+    public StateComparison(
+            ClusterView view,
+            StateCheck check,
+            CommonCapabilities common,
+            Observer observer,
+            Duration interval) {
+        this.view = view;
+        this.check = check;
+        this.common = common;
+        this.observer = observer;
+        this.intervalNanos = TimeUnit.NANOSECONDS.convert(interval);
+        this.checkedNanos = view.timing.nanos();
+    }
+
+    /// Called periodically by one thread.
+    public void tick() {
+        if (view.isLeading()
+                && intervalNanos > 0
+                && view.timing.nanos() - checkedNanos > intervalNanos) {
+            checkedNanos = view.timing.nanos();
+            periodic.start(() -> {
+                try {
+                    compare();
+                } catch (RuntimeException e) {
+                    if (view.leads().isPresent()) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "cannot compare the members' states",
+                                e);
+                    }
+                }
+            });
+        }
+    }
+
+    Cluster.StateHashes compare() {
+        long index =
+                MembershipReplies.await(
+                        view.raft.append(LogEntry.check(common.now().commandFormat())),
+                        CHECK_LIMIT,
+                        "the log entry for the state comparison");
+        Map<String, CompletableFuture<String>> answers =
+                new TreeMap<>(Map.of(view.self.id(), check.of(index)));
+        view.others().forEach(it -> answers.put(it.id(), ask(it, index)));
+        Map<String, String> hashes = new TreeMap<>();
+        answers.forEach((id, answer) -> {
+            try {
+                hashes.put(id, MembershipReplies.await(answer, CHECK_LIMIT, "the request"));
+            } catch (ConcordException e) {
+                LOG.log(System.Logger.Level.INFO, "cannot get the state hash of " + id, e);
+            }
+        });
+        Cluster.StateHashes states = new Cluster.StateHashes(index, hashes);
+        if (!states.agree()) {
+            observer.on(new Event.Diverged(view.self.id(), index, states.hashes(), states.odd()));
+            tell(view.others().stream(), new Message.Diverged(states)).join();
+            Stream<Peer> all = Stream.concat(view.others().stream(), Stream.of(view.self));
+            var unused =
+                    tell(all.filter(it -> states.odd().contains(it.id())), new Message.Stop(index));
+        }
+        return states;
+    }
+
+    private CompletableFuture<String> ask(Peer peer, long index) {
+        byte[] request = Long.toString(index).getBytes(StandardCharsets.US_ASCII);
+        return view.links
+                .ask(peer.address(), PeerCall.STATE_HASH, request, CHECK_LIMIT)
+                .thenApply(hash -> new String(hash, StandardCharsets.US_ASCII));
+    }
+
+    /// Completes when each recipient has replied or failed.
+    private CompletableFuture<Boolean> tell(Stream<Peer> recipients, Message message) {
+        CompletableFuture<?>[] calls =
+                recipients
+                        .map(it -> message.send(view.links, it.address(), CALL_LIMIT))
+                        .toArray(CompletableFuture[]::new);
+        return CompletableFuture.allOf(calls).handle((all, failure) -> failure == null);
+    }
+}

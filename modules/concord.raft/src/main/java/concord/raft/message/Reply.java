@@ -1,0 +1,95 @@
+package concord.raft.message;
+
+import concord.core.Cluster;
+import concord.core.ConcordException;
+import concord.core.ErrorCode;
+import concord.core.Member;
+import concord.raft.peer.Endpoint;
+import java.util.List;
+import java.util.Optional;
+
+/// The reply to a [Message].
+public sealed interface Reply {
+
+    /// A notice or a step of formation has been accepted.
+    record Received() implements Reply {}
+
+    /// A command has been carried out.
+    record Done() implements Reply {}
+
+    /// Another member must be asked.
+    record NotLeader() implements Reply {}
+
+    /// The leader's error.
+    record Failed(ErrorCode code, String message) implements Reply {
+
+        /// The error for the caller.
+        public ConcordException exception() {
+            return switch (code) {
+                case NOT_FOUND -> new ConcordException.NotFound(message);
+                case CONDITION_FAILED -> new ConcordException.ConditionFailed(message);
+                case INVALID_REQUEST, INVALID_KEY -> new ConcordException.InvalidRequest(message);
+                case INTERNAL -> new ConcordException.Internal(message, null);
+                case UNAUTHORIZED,
+                        FORBIDDEN,
+                        COMPACTED,
+                        BATCH_TOO_LARGE,
+                        VALUE_TOO_LARGE,
+                        OVERLOADED,
+                        CLUSTER_UNAVAILABLE,
+                        TIMEOUT ->
+                        new ConcordException.Unavailable(message);
+            };
+        }
+    }
+
+    /// The reply to [Message.ListMembers].
+    record Members(List<Member> all) implements Reply {}
+
+    /// The reply to [Message.CompareStates].
+    record Compared(Cluster.StateHashes states) implements Reply {}
+
+    /// The reply to [Message.Add].
+    record Added(boolean hasReplaced) implements Reply {}
+
+    /// The reply to [Message.Restored].
+    ///
+    /// @param backed the ticket of the member that is to choose the cluster id
+    record Backing(RestoreState from, String backed) implements Reply {}
+
+    /// The reply to [Message.Move].
+    ///
+    /// @param problem why the address is not accepted, or empty
+    /// @param leader where the replying member reaches the leader
+    /// @param runningAt where it reaches another process of the sender
+    /// @param leads whether it is the leader
+    record AddressCheck(
+            String problem, Optional<Endpoint> leader, Optional<Endpoint> runningAt, boolean leads)
+            implements Reply {}
+
+    /// The reply to [Message.JoinOrLeave].
+    ///
+    /// @param detail the leader's address with [Standing#ASK_LEADER], the reason with
+    ///   [Standing#REFUSED]
+    record Verdict(Standing standing, String detail) implements Reply {
+
+        /// A verdict without a detail.
+        public static Verdict of(Standing standing) {
+            return new Verdict(standing, "");
+        }
+    }
+
+    /// What the leader knows of a member that asks to join or to leave.
+    enum Standing {
+        /// It is a member, or about to become one.
+        IN,
+        /// It is not a member, as it has asked; or it is the last one.
+        OUT,
+        /// An operator has removed it.
+        REMOVED,
+        /// It cannot join now.
+        REFUSED,
+        /// The reply is not the leader's.
+        ASK_LEADER
+    }
+}

@@ -1,0 +1,150 @@
+package concord.raft.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.ConcordException;
+import concord.raft.Durable;
+import concord.raft.discovery.StaticDiscovery;
+import concord.raft.disk.DataDirectory;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
+import concord.raft.message.Handshake;
+import concord.raft.message.Json;
+import concord.raft.message.Message;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
+import concord.raft.peer.MemberList;
+import concord.raft.peer.Peer;
+import concord.raft.peer.PeerCall;
+import concord.raft.peer.PeerService;
+import concord.raft.peer.Request;
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Member n1 has a stored agreement, and n2 is in a cluster without it.
+class BootstrapTest {
+
+    private static final String PROPOSED = ClusterId.random().toString();
+    private static final String FORMED = ClusterId.random().toString();
+
+    private final List<Integer> ports = FreePorts.find(3);
+    private final Peer n1 = peer("n1", ports.get(0));
+    private final Peer n2 = peer("n2", ports.get(1));
+    private final Peer n3 = peer("n3", ports.get(2));
+    private final Queue<JsonNode> steps = new ConcurrentLinkedQueue<>();
+
+    @TempDir Path directory;
+
+    private static Peer peer(String id, int port) {
+        return new Peer(id, new Endpoint("127.0.0.1", port));
+    }
+
+    @Test
+    void itTakesItsProposalBackAndMayBeAdded() throws IOException {
+        Server other = serve();
+        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
+                Links links = new Links("n1", () -> "", null, 1 << 20)) {
+            data.keepFormation(new ClusterProposal(PROPOSED, "n1", List.of(n1, n2, n3)).text());
+            var bootstrap = new Bootstrap(new Formation(n1, "test", 3, true, false), links, data);
+            var discovery = StaticDiscovery.of(MemberList.parse(n1 + "," + n2));
+            CompletableFuture<ClusterProposal> coming =
+                    CompletableFuture.supplyAsync(
+                            () -> bootstrap.await(discovery, new Waiting(Duration.ZERO)),
+                            Executors.newVirtualThreadPerTaskExecutor());
+
+            Durable.await(() -> !Files.exists(directory.resolve("formation")));
+            Durable.await(() -> steps.stream().anyMatch(BootstrapTest::forgets));
+            // As a leader of 0.1.0 invites: the index comes from its handshake.
+            bootstrap
+                    .participant()
+                    .join("n2", new Message.Invite(FORMED, "test", ClusterProposal.UNKNOWN, 0));
+
+            assertEquals(FORMED, coming.join().cluster());
+            assertEquals(
+                    Optional.of(new ClusterProposal(FORMED, "n2", List.of(), 10)),
+                    data.formation());
+        } finally {
+            other.shutdownNow();
+        }
+    }
+
+    /// n1 is a witness of n2's cluster, and its cached discovery lists only itself.
+    @ParameterizedTest
+    @CsvSource({"true, has seen it", "false, Waiting for member n2"})
+    void aWitnessWithAnOldListFormsNoSecondCluster(boolean answers, String wait)
+            throws IOException {
+        Optional<Server> other = answers ? Optional.of(serve()) : Optional.empty();
+        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
+                Links links = new Links("n1", () -> "", null, 1 << 20)) {
+            data.keepFormation(new ClusterProposal(FORMED, "n2", List.of(n2, n3)).text());
+            var bootstrap = new Bootstrap(new Formation(n1, "test", 1, false, true), links, data);
+            var discovery = StaticDiscovery.of(MemberList.parse(n1.toString()));
+            Await.until(
+                    wait,
+                    () ->
+                            assertThrows(
+                                            ConcordException.OpenFailed.class,
+                                            () ->
+                                                    bootstrap.await(
+                                                            discovery,
+                                                            new Waiting(Duration.ofMillis(1))))
+                                    .toString()
+                                    .contains(wait));
+        } finally {
+            other.ifPresent(Server::shutdownNow);
+        }
+    }
+
+    private static boolean forgets(JsonNode step) {
+        return step.path("do").asText().equals("forget")
+                && step.path("cluster").asText().equals(PROPOSED);
+    }
+
+    /// The reply of n2.
+    private Server serve() throws IOException {
+        Handshake handshake = new Handshake("n2", "test", FORMED, "", List.of(n2, n3), 10);
+        PeerService.Handler answers =
+                new PeerService.Handler() {
+                    @Override
+                    public CompletionStage<byte[]> answer(PeerCall call, Request request) {
+                        if (call == PeerCall.HELLO) {
+                            return CompletableFuture.completedFuture(handshake.encoded());
+                        }
+                        steps.add(Json.read(request.content()));
+                        return CompletableFuture.failedFuture(
+                                new IllegalStateException("n2 is in another cluster"));
+                    }
+
+                    @Override
+                    public void propose(Request entry, Consumer<Throwable> broken) {
+                        throw new AssertionError("there is nothing to propose");
+                    }
+                };
+        return NettyServerBuilder.forAddress(
+                        new InetSocketAddress(n2.address().host(), n2.address().port()))
+                .addService(new PeerService(answers).definition())
+                .build()
+                .start();
+    }
+}

@@ -1,0 +1,99 @@
+package concord.raft.members;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import concord.core.request.Seat;
+import concord.core.request.Seating;
+import concord.raft.message.Message;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.server.Membership;
+import concord.raft.server.MembershipMetadata;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Commands, seats and addresses. The member `a` leads.
+class PlannerTest {
+
+    private static final Planner BY_HAND = new Planner(false, 3);
+
+    private final Set<String> caughtUp = new HashSet<>();
+    private final Map<String, Endpoint> addresses = new HashMap<>();
+    private final List<Peer> applicants = new ArrayList<>();
+    private Membership members =
+            new Membership(
+                    Stream.of("a", "b", "c").map(it -> peer(it).toRaftPeer()).toList(),
+                    List.of(),
+                    new MembershipMetadata(List.of(), Optional.empty(), List.of()));
+
+    private static Peer peer(String id) {
+        return new Peer(id, new Endpoint(id, 1));
+    }
+
+    private Observation seen() {
+        return new Observation(
+                "a", members, caughtUp, addresses, applicants, List.of(), Instant.EPOCH);
+    }
+
+    /// Returns the voters after a step.
+    private List<String> take(Planner.Step step) {
+        members = assertInstanceOf(Planner.Reconfigure.class, step).next();
+        return Membership.names(members.voters());
+    }
+
+    @Test
+    void theLeaderLeavesItsOwnRemovalToASuccessor() {
+        assertEquals(
+                new Planner.Resign(members.without("a").voters()),
+                BY_HAND.plan(seen(), new Message.Remove("a")));
+        assertEquals(
+                new Planner.Resign(members.voters()),
+                BY_HAND.plan(seen(), new Message.Add("d", "d:1", "a", true)));
+    }
+
+    @Test
+    void aReplacementIsOneChangeFromThreeVotersOn() {
+        assertEquals(
+                List.of("a", "b", "d"),
+                take(BY_HAND.plan(seen(), new Message.Add("d", "d:1", "c", true))));
+        take(BY_HAND.plan(seen(), new Message.Remove("d")));
+        assertEquals(
+                List.of("a", "b", "e"),
+                take(BY_HAND.plan(seen(), new Message.Add("e", "e:1", "b", true))));
+    }
+
+    @Test
+    void aSeatGivesItsVoteOnlyToAMemberThatHasCaughtUp() {
+        take(
+                BY_HAND.plan(
+                        seen(),
+                        new Message.ChangeSeat(
+                                Seating.Change.RESERVE, new Seat(7, "", "d:1", true))));
+        assertEquals(List.of(), BY_HAND.plan(seen()));
+        applicants.add(peer("d"));
+        assertEquals(List.of("a", "b", "c"), take(BY_HAND.plan(seen()).getFirst()));
+        assertEquals(List.of(), BY_HAND.plan(seen()));
+        caughtUp.add("d");
+        assertEquals(List.of("a", "b", "c", "d"), take(BY_HAND.plan(seen()).getFirst()));
+        assertEquals(List.of(), BY_HAND.plan(seen()));
+    }
+
+    @Test
+    void aNewAddressIsRecordedEvenWhileTheAutopilotIsHeldUp() {
+        Planner autopilot = new Planner(true, 1);
+        applicants.add(peer("d"));
+        addresses.put("b", new Endpoint("moved", 2));
+        take(autopilot.plan(seen()).getFirst());
+        assertEquals("moved:2", members.find("b").orElseThrow().getAddress());
+        assertEquals(List.of(), autopilot.plan(seen()));
+    }
+}

@@ -1,0 +1,110 @@
+package concord.raft.message;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.core.Cluster;
+import concord.core.ErrorCode;
+import concord.core.Member;
+import concord.core.Role;
+import concord.core.request.Seat;
+import concord.core.request.Seating;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// Pins the bytes, since members of the last release send and expect them.
+class MessageCodecTest {
+
+    private static final Endpoint ADDRESS = new Endpoint("host", 7000);
+    private static final ClusterProposal PROPOSAL =
+            new ClusterProposal("c", "a", List.of(new Peer("a", ADDRESS)));
+    private static final String PROPOSED =
+            "{'cluster':'c','coordinator':'a','members':[{'id':'a','address':'host:7000'}],";
+    private static final RestoreState STATE =
+            new RestoreState("a", "s", "c", Set.of("a"), Map.of("a", "t"));
+    private static final String RESTORED =
+            "{'node':'a','seed':'s','entered':'c','founders':['a'],'tickets':{'a':'t'},";
+    private static final Cluster.StateHashes HASHES = new Cluster.StateHashes(7, Map.of("a", "h"));
+
+    @Test
+    void messagesKeepTheirBytes() {
+        pin(new Message.Agree(PROPOSAL), PROPOSED + "'do':'agree'}");
+        pin(new Message.Withdraw(PROPOSAL), PROPOSED + "'do':'forget'}");
+        pin(
+                new Message.Invite("c", "n", 7, 2),
+                "{'do':'join','cluster':'c','name':'n','joinedAt':7,'term':2}");
+        pin(new Message.Restored(STATE, "c"), RESTORED + "'do':'reunite','enters':'c'}");
+        pin(new Message.Move(ADDRESS), "{'do':'move','address':'host:7000'}");
+        pin(new Message.Diverged(HASHES), "{'do':'diverged','index':7,'hashes':{'a':'h'}}");
+        pin(new Message.Stop(7), "{'do':'stop','index':7}");
+        pin(
+                new Message.JoinOrLeave(ADDRESS, true),
+                "{'do':'enrol','address':'host:7000','leaving':true}");
+        pin(new Message.ListMembers(), "{'do':'members'}");
+        pin(new Message.CompareStates(), "{'do':'compare'}");
+        pin(new Message.Add("a", "h:1", "", false), "{'do':'add','id':'a','address':'h:1'}");
+        pin(
+                new Message.Add("a", "h:1", "b", true),
+                "{'do':'add','id':'a','address':'h:1','replaces':'b','atOnce':true}");
+        pin(new Message.Remove("a"), "{'do':'remove','id':'a'}");
+        pin(new Message.Transfer("a"), "{'do':'transfer','id':'a'}");
+        pin(
+                new Message.ChangeSeat(Seating.Change.MOVE, new Seat(7, "a", "h:1", true)),
+                "{'number':7,'name':'a','address':'h:1','votes':true,'do':'seat','change':'MOVE'}");
+    }
+
+    @Test
+    void repliesKeepTheirBytes() {
+        pin(new Reply.Received(), "");
+        pin(new Reply.Done(), "{}");
+        pin(new Reply.NotLeader(), "{'moved':true}");
+        pin(
+                new Reply.Failed(ErrorCode.NOT_FOUND, "m"),
+                "{'error':{'code':'NOT_FOUND','message':'m'}}");
+        pin(
+                new Reply.Members(List.of(new Member("a", "h:1", Role.LEARNER, -1))),
+                "{'members':[{'id':'a','address':'h:1','role':'LEARNER','lag':-1}]}");
+        pin(new Reply.Compared(HASHES), "{'index':7,'hashes':{'a':'h'}}");
+        pin(new Reply.Added(false), "{'replaced':false}");
+        pin(new Reply.Backing(STATE, "t"), RESTORED + "'backs':'t'}");
+        pin(Reply.Verdict.of(Reply.Standing.IN), "{'standing':'IN','detail':''}");
+        pin(
+                new Reply.AddressCheck("", Optional.empty(), Optional.empty(), true),
+                "{'problem':'','leads':true}");
+        pin(
+                new Reply.AddressCheck("p", Optional.of(ADDRESS), Optional.of(ADDRESS), false),
+                "{'problem':'p','leader':'host:7000','runningAt':'host:7000','leads':false}");
+    }
+
+    @Test
+    void anOlderInvitationLacksItsPosition() {
+        assertEquals(
+                Optional.of(new Message.Invite("c", "n", ClusterProposal.UNKNOWN, 0)),
+                MessageCodec.message(bytes("{'do':'join','cluster':'c','name':'n'}")));
+    }
+
+    @Test
+    void aLaterMessageIsNotMistakenForAKnownOne() {
+        assertEquals(Optional.empty(), MessageCodec.message(bytes("{'do':'demote','id':'a'}")));
+    }
+
+    private static void pin(Message message, String json) {
+        assertArrayEquals(bytes(json), MessageCodec.encode(message), json);
+        assertEquals(Optional.of(message), MessageCodec.message(bytes(json)));
+    }
+
+    private static void pin(Reply reply, String json) {
+        assertArrayEquals(bytes(json), MessageCodec.encode(reply), json);
+        assertEquals(reply, MessageCodec.reply(bytes(json)));
+    }
+
+    private static byte[] bytes(String json) {
+        return json.replace("'", "\"").getBytes(StandardCharsets.UTF_8);
+    }
+}
