@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -127,6 +128,12 @@ public final class Connection {
             renew();
         } else if (status.getCode() == Status.Code.UNAVAILABLE) {
             current().ifPresent(ManagedChannel::resetConnectBackoff);
+            // While gRPC reconnects, calls fail at once and no deadline ends a stuck attempt.
+            if (current()
+                    .filter(it -> it.getState(false) == ConnectivityState.TRANSIENT_FAILURE)
+                    .isPresent()) {
+                renew();
+            }
         }
     }
 
