@@ -287,6 +287,9 @@ public final class MemberHealth {
             return Optional.of("is stalled");
         }
         long lag = lag(id);
+        if (lag >= 0 && !followers.hasEntries(id)) { // a candidate ignores the vote of an empty log
+            return Optional.of("has acknowledged no entry yet");
+        }
         return lag >= 0 && lag <= MAX_LAG
                 ? Optional.empty()
                 : Optional.of(lag < 0 ? SILENT : "is " + lag + " entries behind");

@@ -25,6 +25,12 @@ public final class Followers {
         }
     }
 
+    /// Whether a follower has acknowledged any entry to this leader.
+    public boolean hasEntries(String id) {
+        Appender appender = appenders.get(id);
+        return appender != null && appender.getFollower().getMatchIndex() >= 0;
+    }
+
     /// Whether a follower would answer a candidate. A new learner does once it has the entry that
     /// added it.
     public boolean canVote(String id) {
