@@ -85,6 +85,24 @@ class RestoredClusterTest {
         assertWaits(restore(2), "m0 is in a cluster that already had a member m2");
     }
 
+    @Test
+    void aLateMemberFindsOneThatHasMoved() {
+        Settings second = restore(1);
+        start(restore(0), second).getLast().close();
+        int port = FreePorts.find(1).getFirst();
+        String moved = members.replace(":" + ports.get(1), ":" + port);
+        start(
+                second.toBuilder()
+                        .set(ClusterSettings.PORT, port)
+                        .set(ClusterSettings.MEMBERS, moved)
+                        .build());
+        Settings late =
+                restore(2).toBuilder()
+                        .set(ClusterSettings.OPEN_TIMEOUT, Duration.ofSeconds(20))
+                        .build();
+        assertEquals(Value.of("saved"), value(start(late).getFirst()));
+    }
+
     /// Another member may since have been added under its name.
     @Test
     void aMemberThatWasRemovedBeforeItsFirstStartStaysOut() {

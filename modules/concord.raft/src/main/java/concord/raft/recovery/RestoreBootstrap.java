@@ -2,6 +2,7 @@ package concord.raft.recovery;
 
 import concord.core.Cluster;
 import concord.core.ConcordException;
+import concord.raft.bootstrap.ProbeResults;
 import concord.raft.bootstrap.Waiting;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
@@ -52,6 +53,10 @@ public final class RestoreBootstrap {
     private final DataDirectory directory;
     private final Links links;
     private final Set<String> obstacles = new TreeSet<>();
+
+    /// The addresses that running members have named. Some may have moved since the restore.
+    private final Set<Endpoint> learned = new HashSet<>();
+
     private volatile RestoreState own;
     private volatile String backed = "";
     private long backedNanos = System.nanoTime() - LOYAL_NANOS;
@@ -86,6 +91,7 @@ public final class RestoreBootstrap {
         while (own.isWaiting()) {
             Set<Endpoint> places = new HashSet<>(discovery.endpoints());
             members.forEach(it -> places.add(it.address()));
+            places.addAll(learned);
             places.remove(self.address());
             step(places, majority);
             if (own.isWaiting()) {
@@ -114,6 +120,12 @@ public final class RestoreBootstrap {
                 keep(own.following(other.with(own)));
                 return;
             }
+        }
+        if (!entered.isEmpty()) {
+            ProbeResults.take(places, List.of(), links, CALL_LIMIT)
+                    .answers()
+                    .values()
+                    .forEach(other -> other.members().forEach(it -> learned.add(it.address())));
         }
         List<Backing> free = replies.stream().filter(it -> it.from().isWaiting()).toList();
         back(free);
