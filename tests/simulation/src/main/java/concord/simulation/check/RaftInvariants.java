@@ -106,7 +106,8 @@ public final class RaftInvariants {
         if (last != null
                 && last.term < term
                 && server.getRaftLog().getSnapshotIndex() < last.entry.getIndex()
-                && !server.getRaftLog().contains(last.entry)) {
+                && !server.getRaftLog().contains(last.entry)
+                && server.getInfo().isAlive()) {
             timeline.fail(id + " leads without the committed entry " + last.entry);
         }
         if (Configurations.isJoint(server.getRaftConf())) {

@@ -53,16 +53,17 @@ final class Instance implements Observer {
         DivisionInfo info = raft.getInfo();
         RaftLog log = raft.getRaftLog();
         return "%s %s of %s in term %d, log to %s, synced %d, committed %d, applied %d, %s"
-                .formatted(
-                        info.getLifeCycleState(),
-                        info.getCurrentRole(),
-                        info.getLeaderId(),
-                        info.getCurrentTerm(),
-                        log.getLastEntryTermIndex(),
-                        log.getFlushIndex(),
-                        log.getLastCommittedIndex(),
-                        info.getLastAppliedIndex(),
-                        Configurations.describe(raft.getRaftConf()));
+                        .formatted(
+                                info.getLifeCycleState(),
+                                info.getCurrentRole(),
+                                info.getLeaderId(),
+                                info.getCurrentTerm(),
+                                log.getLastEntryTermIndex(),
+                                log.getFlushIndex(),
+                                log.getLastCommittedIndex(),
+                                info.getLastAppliedIndex(),
+                                Configurations.describe(raft.getRaftConf()))
+                + (member().isEmpty() ? stacks() : "");
     }
 
     private String stacks() {
@@ -152,12 +153,15 @@ final class Instance implements Observer {
         }
     }
 
-    /// Only a full disk, its removal, the loss of its disk, or a new address that the leader cannot
-    /// reach may stop a member.
+    /// Only a full disk, a wrong clock at a restore, its removal, the loss of its disk, or a new
+    /// address that the leader cannot reach may stop a member.
     private void failed(String reason, Throwable cause) {
         world.timeline.note("stops: " + reason);
         host.downUntil = World.now() + 1_000 * World.MILLI;
-        if (host.disk.refusedWrites() > refusedWritesBefore) {
+        if (reason.contains("its clock or this member's is wrong")
+                && host.wallOffsetMillis < Nemesis.JUMP_MILLIS) {
+            host.wallOffsetMillis = Nemesis.JUMP_MILLIS; // no backup is dated later
+        } else if (host.disk.refusedWrites() > refusedWritesBefore) {
             world.timeline.reach(RareState.STOPPED_BY_FULL_DISK);
         } else if (reason.contains("was removed from cluster")) {
             stop.complete(() -> {

@@ -35,6 +35,8 @@ final class Nemesis {
         TRUNCATION
     }
 
+    static final long JUMP_MILLIS = 3_600_000;
+
     private final World world;
     private final Dice dice;
     private final SimulatedProcess process = Scheduler.get().process();
@@ -105,8 +107,18 @@ final class Nemesis {
                 && World.now() < World.FAULTS_END
                 && dice.oneIn(4)) {
             Scheduler.get()
-                    .stall(dice.oneIn(100) ? dice.below(longestStallMillis) * World.MILLI : 0);
+                    .stall(
+                            dice.oneIn(100) && !isInProbe()
+                                    ? dice.below(longestStallMillis) * World.MILLI
+                                    : 0);
         }
+    }
+
+    /// A check that stalls would compare states of different times.
+    private static boolean isInProbe() {
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.anyMatch(it -> it.getClassName().equals(Probes.class.getName())));
     }
 
     /// Begins no fault during some work.
@@ -165,7 +177,7 @@ final class Nemesis {
             case HANGING_DISK -> host.disk.hangUntil(until);
             case FULL_DISK -> host.disk.fillUntil(until);
             case CLOCK_JUMP -> {
-                host.wallOffsetMillis = dice.random().nextLong(-3_600_000, 3_600_000);
+                host.wallOffsetMillis = dice.random().nextLong(-JUMP_MILLIS, JUMP_MILLIS);
                 host.running().ifPresent(it -> it.process.setWallOffset(host.wallOffsetMillis));
             }
         }
