@@ -44,7 +44,7 @@ public record ObservingHandler(
 
     @Override
     public <R> R handle(Request<R> request, Context context) {
-        @Nullable OperationKind kind = request.kind();
+        @Nullable OperationKind kind = RequestLabels.kind(request);
         if (kind == null) {
             return next.handle(request, context);
         }
@@ -112,7 +112,7 @@ public record ObservingHandler(
 
     @Override
     public <R> CompletableFuture<R> begin(Request.Pipelined<R> request, Context context) {
-        @Nullable OperationKind kind = request.kind();
+        @Nullable OperationKind kind = RequestLabels.kind(request);
         if (kind == null) {
             return next.begin(request, context);
         }
@@ -164,6 +164,6 @@ public record ObservingHandler(
     private OperationCall call(
             OperationKind kind, @Nullable Consistency level, Request<?> request) {
         return new OperationCall(
-                kind, Optional.ofNullable(level), request.subject(), arrival, token);
+                kind, Optional.ofNullable(level), RequestLabels.subject(request), arrival, token);
     }
 }

@@ -5,29 +5,17 @@ import concord.core.audit.AuditCounts;
 import concord.core.audit.AuditQuery;
 import concord.core.audit.AuditStatistics;
 import concord.core.audit.AuditVerdict;
-import concord.core.spi.OperationKind;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Requests about a member's audit trail.
 public sealed interface AuditRequest<R> extends Request<R> {
 
     /// Finds lines.
-    record Find(AuditQuery query) implements AuditRequest<Stream<String>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.AUDIT_QUERY;
-        }
-    }
+    record Find(AuditQuery query) implements AuditRequest<Stream<String>> {}
 
     /// Reads all lines.
-    record Export() implements AuditRequest<Stream<String>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.AUDIT_QUERY;
-        }
-    }
+    record Export() implements AuditRequest<Stream<String>> {}
 
     /// Checks the chain of lines.
     record Verify(List<AuditAnchor> known) implements AuditRequest<AuditVerdict> {
@@ -36,34 +24,14 @@ public sealed interface AuditRequest<R> extends Request<R> {
         public Verify {
             known = List.copyOf(known);
         }
-
-        @Override
-        public OperationKind kind() {
-            return OperationKind.AUDIT_VERIFY;
-        }
     }
 
     /// Counts its lines.
-    record GetStatistics() implements AuditRequest<AuditStatistics> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.AUDIT_STATS;
-        }
-    }
+    record GetStatistics() implements AuditRequest<AuditStatistics> {}
 
     /// Begins another file.
-    record Rotate() implements AuditRequest<Changed> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.AUDIT_ROTATE;
-        }
-    }
+    record Rotate() implements AuditRequest<Changed> {}
 
     /// Counts the lines written since the member started.
-    record GetCounts() implements AuditRequest<AuditCounts> {
-        @Override
-        public @Nullable OperationKind kind() {
-            return null;
-        }
-    }
+    record GetCounts() implements AuditRequest<AuditCounts> {}
 }

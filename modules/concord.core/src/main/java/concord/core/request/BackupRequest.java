@@ -3,8 +3,6 @@ package concord.core.request;
 import concord.core.Backup;
 import concord.core.BackupDownload;
 import concord.core.Restored;
-import concord.core.spi.OperationKind;
-import concord.core.spi.Subject;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
@@ -13,92 +11,32 @@ import java.util.List;
 public sealed interface BackupRequest<R> extends Request<R> {
 
     /// Makes a backup that the member keeps.
-    record Create() implements BackupRequest<Backup> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_CREATE;
-        }
-    }
+    record Create() implements BackupRequest<Backup> {}
 
     /// Makes a backup for its caller to keep.
-    record Download() implements BackupRequest<BackupDownload> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_CREATE;
-        }
-    }
+    record Download() implements BackupRequest<BackupDownload> {}
 
     /// Lists the backups that the member keeps.
-    record ListAll() implements BackupRequest<List<Backup>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_LIST;
-        }
-    }
+    record ListAll() implements BackupRequest<List<Backup>> {}
 
     /// Reads and checks a backup that the member keeps.
-    record Verify(String name) implements BackupRequest<Backup> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_VERIFY;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.named(name);
-        }
-    }
+    record Verify(String name) implements BackupRequest<Backup> {}
 
     /// Reads and checks a backup of its caller.
-    record VerifyFile(InputStream file) implements BackupRequest<Backup> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_VERIFY;
-        }
-    }
+    record VerifyFile(InputStream file) implements BackupRequest<Backup> {}
 
     /// Replaces the store by a backup that the member keeps.
-    record Restore(String name) implements BackupRequest<Restored> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_RESTORE;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.named(name);
-        }
-    }
+    record Restore(String name) implements BackupRequest<Restored> {}
 
     /// Replaces the store by a backup of its caller.
-    record RestoreFile(InputStream file) implements BackupRequest<Restored> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_RESTORE;
-        }
-    }
+    record RestoreFile(InputStream file) implements BackupRequest<Restored> {}
 
     /// Starts a new history above a revision of another store.
-    record ContinueAbove(long revision) implements BackupRequest<Changed> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_CONTINUE_ABOVE;
-        }
-    }
+    record ContinueAbove(long revision) implements BackupRequest<Changed> {}
 
     /// Deletes old backups by the settings.
-    record CleanUp() implements BackupRequest<List<Backup>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_CLEANUP;
-        }
-    }
+    record CleanUp() implements BackupRequest<List<Backup>> {}
 
     /// Deletes the backups that are outside both the count and the age to keep.
-    record CleanUpBut(int keepCount, Duration keepAge) implements BackupRequest<List<Backup>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.BACKUP_CLEANUP;
-        }
-    }
+    record CleanUpBut(int keepCount, Duration keepAge) implements BackupRequest<List<Backup>> {}
 }

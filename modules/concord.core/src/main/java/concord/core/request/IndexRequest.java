@@ -3,8 +3,6 @@ package concord.core.request;
 import concord.core.Entry;
 import concord.core.Index;
 import concord.core.Value;
-import concord.core.spi.OperationKind;
-import concord.core.spi.Subject;
 import concord.core.value.Utf8;
 import java.util.List;
 import java.util.Optional;
@@ -15,17 +13,7 @@ import java.util.stream.Stream;
 public sealed interface IndexRequest<R> extends Request<R> {
 
     /// Makes an index.
-    record Create(Index index) implements IndexRequest<Changed> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.INDEX_CREATE;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.named(index.name());
-        }
-    }
+    record Create(Index index) implements IndexRequest<Changed> {}
 
     /// Drops an index.
     record Drop(String name) implements IndexRequest<Changed> {
@@ -34,52 +22,17 @@ public sealed interface IndexRequest<R> extends Request<R> {
         public Drop {
             Utf8.of("name of the index", name);
         }
-
-        @Override
-        public OperationKind kind() {
-            return OperationKind.INDEX_DROP;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.named(name);
-        }
     }
 
     /// Describes an index.
-    record Get(String name) implements IndexRequest<Optional<Index>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.INDEX_GET;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.named(name);
-        }
-    }
+    record Get(String name) implements IndexRequest<Optional<Index>> {}
 
     /// Describes all indexes.
-    record ListAll() implements IndexRequest<List<Index>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.INDEX_LIST;
-        }
-    }
+    record ListAll() implements IndexRequest<List<Index>> {}
 
     /// Reads the entries whose indexed field is from one value to another.
     ///
     /// @param revision as of which; the newest when it is empty
     record LookUp(String name, Value from, Value to, OptionalLong revision)
-            implements IndexRequest<Stream<Entry>>, Streamed {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.INDEX_LOOKUP;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.named(name);
-        }
-    }
+            implements IndexRequest<Stream<Entry>>, Streamed {}
 }

@@ -1,9 +1,6 @@
 package concord.core.request;
 
-import concord.core.CountedRange;
-import concord.core.DeleteRange;
 import concord.core.Entry;
-import concord.core.Get;
 import concord.core.Key;
 import concord.core.Mutation;
 import concord.core.Operation;
@@ -17,8 +14,6 @@ import concord.core.TxnResult;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.query.KeyFilter;
-import concord.core.spi.OperationKind;
-import concord.core.spi.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,53 +26,13 @@ public sealed interface KeyRequest<R> extends Request<R> {
     sealed interface Update<R> extends KeyRequest<R>, Pipelined<R> {}
 
     /// Writes one key.
-    record Write<R extends Mutation.Effect>(Mutation<R> mutation) implements Update<R> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.of(mutation);
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(mutation.key());
-        }
-    }
+    record Write<R extends Mutation.Effect>(Mutation<R> mutation) implements Update<R> {}
 
     /// Reads a key.
-    record Read(Key key) implements KeyRequest<Optional<Entry>>, Pipelined<Optional<Entry>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_GET;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(key);
-        }
-    }
+    record Read(Key key) implements KeyRequest<Optional<Entry>>, Pipelined<Optional<Entry>> {}
 
     /// Executes a transaction.
-    record Execute(Txn txn) implements Update<TxnResult> {
-
-        /// A transaction of one write is reported as that write: the remote client wraps each write
-        /// in a transaction, so that it can be retried.
-        @Override
-        public OperationKind kind() {
-            return switch (only(txn)) {
-                case Mutation<?> mutation -> OperationKind.of(mutation);
-                case DeleteRange deleteRange -> OperationKind.KV_DELETE_RANGE;
-                case Get get -> OperationKind.KV_TXN;
-                case Range range -> OperationKind.KV_TXN;
-                case CountedRange countedRange -> OperationKind.KV_TXN;
-                case Txn txn -> OperationKind.KV_TXN;
-            };
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(txn);
-        }
-    }
+    record Execute(Txn txn) implements Update<TxnResult> {}
 
     /// Carries out several operations as one.
     record ExecuteAll(List<Operation> operations) implements KeyRequest<List<Result>> {
@@ -86,30 +41,10 @@ public sealed interface KeyRequest<R> extends Request<R> {
         public ExecuteAll {
             operations = List.copyOf(operations);
         }
-
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_BULK;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.ofOperations(operations);
-        }
     }
 
     /// Reads a key as of a past revision.
-    record ReadAt(Key key, long revision) implements KeyRequest<Optional<Entry>> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_GET;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(key);
-        }
-    }
+    record ReadAt(Key key, long revision) implements KeyRequest<Optional<Entry>> {}
 
     /// Reads several keys of one revision.
     record ReadAll(List<Key> keys) implements KeyRequest<Map<Key, Entry>> {
@@ -118,142 +53,37 @@ public sealed interface KeyRequest<R> extends Request<R> {
         public ReadAll {
             keys = List.copyOf(keys);
         }
-
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_GET_ALL;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(keys);
-        }
     }
 
     /// Lists a range, a page of it.
-    record ListRange(Range range) implements KeyRequest<Page> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_LIST;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range);
-        }
-    }
+    record ListRange(Range range) implements KeyRequest<Page> {}
 
     /// Reads all of a range.
-    record StreamRange(Range range) implements KeyRequest<Stream<Entry>>, Streamed {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_STREAM;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range);
-        }
-    }
+    record StreamRange(Range range) implements KeyRequest<Stream<Entry>>, Streamed {}
 
     /// Counts a range.
-    record CountRange(Range range) implements KeyRequest<Long> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.KV_COUNT;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range);
-        }
-    }
+    record CountRange(Range range) implements KeyRequest<Long> {}
 
     /// Finds entries, a page of them.
-    record Find(Query query) implements KeyRequest<Page> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.QUERY_LIST;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range(query));
-        }
-    }
+    record Find(Query query) implements KeyRequest<Page> {}
 
     /// Reads all that a query finds.
-    record StreamFound(Query query) implements KeyRequest<Stream<Entry>>, Streamed {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.QUERY_STREAM;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range(query));
-        }
-    }
+    record StreamFound(Query query) implements KeyRequest<Stream<Entry>>, Streamed {}
 
     /// Counts the matches of a query.
-    record CountFound(Query query) implements KeyRequest<Long> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.QUERY_COUNT;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range(query));
-        }
-    }
+    record CountFound(Query query) implements KeyRequest<Long> {}
 
     /// Deletes the matches of a query.
-    record DeleteFound(Query query) implements KeyRequest<Changed> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.QUERY_DELETE;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range(query));
-        }
-    }
+    record DeleteFound(Query query) implements KeyRequest<Changed> {}
 
     /// Returns the plan of a query.
-    record Explain(Query query) implements KeyRequest<Plan> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.QUERY_EXPLAIN;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(range(query));
-        }
-    }
+    record Explain(Query query) implements KeyRequest<Plan> {}
 
     /// Watches a range.
-    record Follow(Watch watch) implements KeyRequest<Watcher> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.WATCH_OPEN;
-        }
-
-        @Override
-        public Subject subject() {
-            return Subject.of(watch.range());
-        }
-    }
+    record Follow(Watch watch) implements KeyRequest<Watcher> {}
 
     /// Forgets history before a revision.
-    record Compact(long revision) implements KeyRequest<Compacted> {
-        @Override
-        public OperationKind kind() {
-            return OperationKind.HISTORY_COMPACT;
-        }
-    }
+    record Compact(long revision) implements KeyRequest<Compacted> {}
 
     /// History was forgotten.
     ///
