@@ -1,12 +1,12 @@
 package concord.raft;
 
+import static concord.raft.Hidden.field;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.spi.Engine;
 import concord.core.spi.Machine;
 import concord.raft.server.RaftMember;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -29,11 +29,5 @@ class CloseDuringVoteTest {
             }
             assertTrue(closing.join(Duration.ofMinutes(1)), "did not close after the vote");
         }
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 }

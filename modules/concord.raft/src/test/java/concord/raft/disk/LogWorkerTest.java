@@ -1,16 +1,19 @@
 package concord.raft.disk;
 
+import static concord.raft.Hidden.field;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -21,7 +24,9 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.DataBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,9 +49,7 @@ class LogWorkerTest {
 
     @Test
     void aSegmentThatCannotBeSyncedFailsTheTaskThatClosesIt() throws Exception {
-        method("allocateSegmentedRaftLogOutputStream", File.class, boolean.class)
-                .invoke(worker, directory.resolve("segment").toFile(), false);
-        var segment = (SegmentedRaftLogOutputStream) field(worker, "out");
+        var segment = openSegment();
         segment.write(LogEntryProto.newBuilder().setTerm(1).build());
         ((FileChannel) field(field(segment, "out"), "fileChannel")).close();
 
@@ -67,15 +70,40 @@ class LogWorkerTest {
         assertEquals(1, ((DataBlockingQueue<?>) field(worker, "queue")).getNumElements());
     }
 
+    @Test
+    void anEntryMayBeLargerThanTheSmallBuffer() throws Exception {
+        assertEquals(1 << 20, ((ByteBuffer) field(worker, "writeBuffer")).capacity());
+        LogEntryProto.Builder large = LogEntryProto.newBuilder().setTerm(1);
+        large.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFrom(new byte[2 << 20]));
+        try (var segment = openSegment()) {
+            segment.write(large.build());
+        }
+        assertTrue(Files.size(directory.resolve("segment")) > 2 << 20);
+    }
+
+    @Test
+    @Tag("system")
+    void zerosAreWrittenInSmallPieces() throws Exception {
+        long before = writeCalls();
+        openSegment().close();
+        assertTrue(writeCalls() - before >= (4 << 20) / (32 << 10));
+    }
+
+    private static long writeCalls() throws IOException {
+        return Long.parseLong(
+                Files.readString(Path.of("/proc/thread-self/io"))
+                        .replaceAll("(?s).*syscw: (\\d+).*", "$1"));
+    }
+
+    private SegmentedRaftLogOutputStream openSegment() throws ReflectiveOperationException {
+        method("allocateSegmentedRaftLogOutputStream", File.class, boolean.class)
+                .invoke(worker, directory.resolve("segment").toFile(), false);
+        return (SegmentedRaftLogOutputStream) field(worker, "out");
+    }
+
     private Method method(String name, Class<?>... parameters) throws NoSuchMethodException {
         Method method = worker.getClass().getDeclaredMethod(name, parameters);
         method.setAccessible(true);
         return method;
-    }
-
-    private static Object field(Object of, String name) throws ReflectiveOperationException {
-        Field field = of.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(of);
     }
 }

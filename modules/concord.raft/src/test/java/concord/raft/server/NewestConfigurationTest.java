@@ -3,11 +3,15 @@ package concord.raft.server;
 import static concord.raft.server.ScriptedFollower.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.raft.Hidden;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,5 +94,27 @@ class NewestConfigurationTest {
         assertNull(member.log().getTermIndex(4));
         member.append(3, entry(3, 5), entry(3, 6));
         assertVoters("c");
+    }
+
+    @Test
+    void farOlderConfigurationsAreForgotten() throws IOException {
+        LogEntryProto[] changes = new LogEntryProto[400];
+        for (int i = 0; i < changes.length; i += 2) {
+            LogEntryProto.Builder joint = entry(2, i + 4, "b").toBuilder();
+            joint.getConfigurationEntryBuilder()
+                    .addOldPeers(joint.getConfigurationEntry().getPeers(0));
+            changes[i] = joint.build();
+            changes[i + 1] = entry(2, i + 5, "b");
+        }
+        member.append(2, entry(2, 3), changes);
+        var kept =
+                (Map<?, ?>)
+                        Hidden.field(
+                                member.division(),
+                                "state",
+                                "configurationManager",
+                                "configurations");
+        assertTrue(kept.size() < 100);
+        assertVoters("b");
     }
 }

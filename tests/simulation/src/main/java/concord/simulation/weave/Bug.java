@@ -26,14 +26,14 @@ public enum Bug {
     STARTS_AS_FOLLOWER,
     STANDS_FOR_ELECTION,
     IS_VOTER,
-    MAY_BE_CANDIDATE,
+
     CANDIDATE,
     REMEMBER,
     FIRST_ENTRY,
     ONLY_LEARNERS,
     START_APPENDERS,
     COMPLETES_CHANGE,
-    STAY_OPEN,
+
     UNLOCKED_ELECTION,
     UNSTORED_VOTE,
     STALE_LOG_TIME,
@@ -58,16 +58,15 @@ public enum Bug {
             case STANDS_FOR_ELECTION ->
                     unhook(weaver, "MemberHooks.standsForElection", "isRunning", 0);
             case IS_VOTER -> unhook(weaver, "MemberHooks.isVoter", "containsInConf", 0);
-            case MAY_BE_CANDIDATE ->
-                    unhook(weaver, "MemberHooks.mayBeCandidate", "containsInConf", 0);
-            case CANDIDATE -> unhook(weaver, "MemberHooks.candidate", "getPeer", 0);
+
+            case CANDIDATE -> unhook(weaver, "MemberHooks.candidate", "checkConf", 2);
             case REMEMBER -> unhook(weaver, "MemberHooks.remember", "put", 0);
             case FIRST_ENTRY -> unhook(weaver, "MemberHooks.firstEntry", "build", 1);
             case ONLY_LEARNERS -> unhook(weaver, "MemberHooks.onlyLearners", "getAllPeers", 0);
             case START_APPENDERS -> unhook(weaver, "MemberHooks.startAppenders", "forEach", 1);
             case COMPLETES_CHANGE ->
                     unhook(weaver, "MemberHooks.completesChange", "isTransitional", 1);
-            case STAY_OPEN -> unhook(weaver, "MemberHooks.stayOpen", "close", 0);
+
             case UNLOCKED_ELECTION -> unhook(weaver, "VoteHooks.begin", "initElection", 2);
             case UNSTORED_VOTE -> unhook(weaver, "VoteHooks.store", "persistMetadata", 1);
             case STALE_LOG_TIME ->

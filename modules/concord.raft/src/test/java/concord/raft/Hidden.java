@@ -1,0 +1,29 @@
+package concord.raft;
+
+import java.lang.reflect.Field;
+import java.util.List;
+
+/// Reaches state that no API shows.
+public final class Hidden {
+
+    private Hidden() {}
+
+    /// The value at the end of a chain of fields.
+    public static Object field(Object owner, String... names) {
+        Object value = owner;
+        try {
+            for (String name : names) {
+                value = declared(value, name).get(value);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot read " + List.of(names), e);
+        }
+        return value;
+    }
+
+    static Field declared(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+}

@@ -1,0 +1,121 @@
+package concord.raft;
+
+import static concord.raft.Hidden.field;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.spi.Machine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The edits of Ratis that save work (ADR 16) do save it.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RatisShortcutsTest {
+
+    private Engines members;
+    private RaftServer.Division leader;
+    private RaftServer.Division follower;
+
+    @BeforeAll
+    void open(@TempDir Path directory) {
+        members =
+                new Engines(
+                        directory,
+                        2,
+                        Map.of(
+                                "n1",
+                                Map.of("raft.election-timeout", "2s"),
+                                "n2",
+                                Map.of("raft.election-timeout", "30s")));
+        members.open(Map.of("n1", Machine.FIRST_FORMAT, "n2", Machine.FIRST_FORMAT));
+        members.of("n1").cluster().transfer("n1");
+        leader = (RaftServer.Division) field(members.of("n1"), "mode", "raft", "division");
+        follower = (RaftServer.Division) field(members.of("n2"), "mode", "raft", "division");
+        write();
+    }
+
+    @AfterAll
+    void close() {
+        members.close();
+    }
+
+    private void write() {
+        members.add("n1", Machine.FIRST_FORMAT, 100);
+    }
+
+    @Test
+    void positionsAreNotInterned() {
+        assertNotSame(TermIndex.valueOf(1, 1), TermIndex.valueOf(1, 1));
+    }
+
+    @Test
+    void noReplyIsCached() {
+        write();
+        assertEquals(0, leader.getRetryCache().getStatistics().size());
+    }
+
+    @Test
+    void appendsCarryNoCommitIndexes() {
+        assertFalse(
+                ((Map<?, ?>) field(follower, "commitInfoCache", "map"))
+                        .containsKey(leader.getId()));
+    }
+
+    @Test
+    void repliesCarryNoCommitIndexes() throws IOException {
+        var request =
+                new TransferLeadershipRequest(
+                        ClientId.randomId(),
+                        leader.getId(),
+                        leader.getMemberId().getGroupId(),
+                        1,
+                        leader.getId(),
+                        1_000);
+        assertEquals(0, leader.getRaftServer().transferLeadership(request).getCommitInfos().size());
+    }
+
+    @Test
+    void aFollowerRepliesWithoutItsThreadPool() {
+        var pool = (ThreadPoolExecutor) field(follower, "serverExecutor");
+        long before = pool.getTaskCount();
+        IntStream.range(0, 50).forEach(_ -> write());
+        assertTrue(pool.getTaskCount() - before < 25);
+    }
+
+    @Test
+    void theNetworkThreadCommits() throws ReflectiveOperationException {
+        Object role =
+                Objects.requireNonNull(
+                        ((AtomicReference<?>) field(leader, "role", "leaderState")).get());
+        Object event = field(role, "updateCommitEvent");
+        Runnable commit = (Runnable) field(event, "handler");
+        Set<String> threads = ConcurrentHashMap.newKeySet();
+        Runnable recorded =
+                () -> {
+                    threads.add(Thread.currentThread().getName());
+                    commit.run();
+                };
+        Hidden.declared(event, "handler").set(event, recorded);
+        IntStream.range(0, 3).forEach(_ -> write());
+        assertTrue(
+                threads.stream().anyMatch(it -> it.startsWith("concord-net")), threads::toString);
+    }
+}
