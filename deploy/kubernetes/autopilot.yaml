@@ -123,6 +123,9 @@ spec:
             - {name: CONCORD_CLUSTER_DNS_NAME, value: concord-autopilot-members}
             - {name: CONCORD_CLUSTER_BOOTSTRAP_EXPECT, value: "3"}
             - {name: CONCORD_CLUSTER_LEAVE_ON_STOP, value: "true"}
+            - name: CONCORD_CLUSTER_ZONE
+              valueFrom:
+                fieldRef: {fieldPath: spec.nodeName}
             - name: CONCORD_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: concord-autopilot, key: cluster-secret}

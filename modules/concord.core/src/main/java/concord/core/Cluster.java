@@ -16,7 +16,8 @@ public interface Cluster {
     /// The maximum number of members that vote.
     int MAX_MEMBERS = 7;
 
-    /// The maximum number of members with `cluster.autopilot`, those without a vote included.
+    /// The maximum number of members with `cluster.autopilot`, those without a vote included. A
+    /// rollout may exceed it for a while.
     int MAX_INSTANCES = 50;
 
     /// The identity that all members of a cluster share.

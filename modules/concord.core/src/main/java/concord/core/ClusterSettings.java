@@ -135,6 +135,14 @@ public final class ClusterSettings {
                     "With cluster.autopilot: the number of members that vote. The others are"
                             + " learners.");
 
+    /// `cluster.zone`: what this member may fail together with.
+    public static final Setting<String> ZONE =
+            text(
+                    "cluster.zone",
+                    "[A-Za-z0-9._:/-]{1,253}",
+                    "the name of a machine, rack or zone, such as eu-west-1a",
+                    "With cluster.autopilot: this member's machine, rack or zone. The votes are spread over the zones.");
+
     /// `cluster.replace-after`: the autopilot's grace period.
     public static final Setting<Duration> REPLACE_AFTER =
             Setting.duration(

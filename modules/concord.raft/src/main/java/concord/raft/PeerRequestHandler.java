@@ -1,6 +1,7 @@
 package concord.raft;
 
 import concord.core.Cluster;
+import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.spi.Event;
@@ -102,7 +103,10 @@ final class PeerRequestHandler implements PeerService.Handler {
                         mode.status.committedIndex());
         Handshake plain = mode.view.id().isEmpty() ? mode.participant.handshake() : asMember();
         Handshake own = plain.with(parts.common.own(), health);
-        return parts.hasAutopilot ? own.withAutopilot(mode.noLeaderReason().orElse("")) : own;
+        return parts.hasAutopilot
+                ? own.withAutopilot(
+                        parts.settings.get(ClusterSettings.ZONE), mode.noLeaderReason().orElse(""))
+                : own;
     }
 
     private Handshake asMember() {

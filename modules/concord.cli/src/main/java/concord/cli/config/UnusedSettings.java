@@ -49,7 +49,8 @@ final class UnusedSettings {
                             "cluster\\.multicast-group",
                             "cluster.discovery",
                             List.of("static", "dns", "custom")),
-                    new Feature("cluster\\.(voters|replace-after)", AUTOPILOT, List.of("false")));
+                    new Feature(
+                            "cluster\\.(voters|zone|replace-after)", AUTOPILOT, List.of("false")));
 
     /// The autopilot uses the secret with every kind of discovery.
     private static final Feature SECRET =

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -13,6 +14,10 @@ import java.util.stream.Stream;
 /// The leader's knowledge may be wrong. Every change is a joint configuration that majorities of
 /// the old and the new voters commit, so a wrong guess can cost availability but no write.
 public final class AutopilotPlanner {
+
+    /// Leaves room for a rollout that begins with a quarter more instances, as in Kubernetes.
+    public static final int MAX_MEMBERS =
+            Cluster.MAX_INSTANCES + Math.ceilDiv(Cluster.MAX_INSTANCES, 4);
 
     /// How a member responds to the leader, from best to worst.
     public enum Health {
@@ -29,7 +34,14 @@ public final class AutopilotPlanner {
     /// A member.
     ///
     /// @param isLeaving whether it has asked to leave
-    public record MemberState(String id, boolean votes, Health health, boolean isLeaving) {
+    /// @param zone empty if it is not known
+    public record MemberState(
+            String id, boolean votes, Health health, boolean isLeaving, String zone) {
+
+        /// How many of some members are known to be in its zone.
+        long inZone(List<MemberState> members) {
+            return members.stream().filter(it -> !zone.isEmpty() && it.zone.equals(zone)).count();
+        }
 
         boolean isReady() {
             return health == Health.READY;
@@ -54,6 +66,8 @@ public final class AutopilotPlanner {
 
     private AutopilotPlanner() {}
 
+    /// The next step, if one is due.
+    ///
     /// @param members the voters and learners, with the leader as a voter that is ready
     /// @param applicants the other instances that have asked to join
     /// @param target the number of voters to aim for
@@ -77,7 +91,7 @@ public final class AutopilotPlanner {
         List<MemberState> voters = voters(before, where(best, it -> !it.votes), target);
         List<MemberState> learners =
                 where(best, it -> !it.votes && it.stays() && !voters.contains(it));
-        int room = Math.max(0, Cluster.MAX_INSTANCES - voters.size() - learners.size());
+        int room = Math.max(0, MAX_MEMBERS - voters.size() - learners.size());
         List<String> admitted = applicants.stream().limit(room).toList();
         List<String> reasons =
                 Stream.concat(
@@ -112,14 +126,39 @@ public final class AutopilotPlanner {
             // on.
             next.removeIf(it -> it.health.compareTo(Health.DOWN) >= 0);
         }
+        if (Set.copyOf(next).equals(Set.copyOf(before))) {
+            spread(next, learners);
+        }
         return hasMajority(next) ? next : before;
     }
 
+    /// Moves one vote out of a zone whose loss would cost the majority, if all voters are well.
+    private static void spread(List<MemberState> voters, List<MemberState> learners) {
+        Predicate<MemberState> isWell = it -> it.isReady() && it.stays();
+        Comparator<MemberState> crowding = Comparator.comparingLong(it -> it.inZone(voters));
+        MemberState from = voters.stream().skip(1).max(crowding).orElse(null);
+        MemberState to =
+                learners.stream()
+                        .filter(isWell.and(it -> !it.zone.isEmpty()))
+                        .min(crowding)
+                        .orElse(null);
+        if (from != null
+                && to != null
+                && voters.stream().allMatch(isWell)
+                && 2 * from.inZone(voters) >= voters.size()
+                && to.inZone(voters) + 1 < from.inZone(voters)) {
+            voters.set(voters.indexOf(from), to);
+        }
+    }
+
+    /// Prefers the healthiest candidates, and among them those from the zones with the fewest
+    /// votes.
     private static void fill(List<MemberState> voters, int size, List<MemberState> candidates) {
-        for (MemberState candidate : candidates) {
-            if (voters.size() < size && !voters.contains(candidate)) {
-                voters.add(candidate);
-            }
+        Comparator<MemberState> best =
+                Comparator.comparing(MemberState::health)
+                        .thenComparingLong(it -> it.inZone(voters));
+        for (int free = size - voters.size(); free > 0; free--) {
+            candidates.stream().filter(it -> !voters.contains(it)).min(best).ifPresent(voters::add);
         }
     }
 
@@ -142,7 +181,10 @@ public final class AutopilotPlanner {
         return Optional.of(
                 member.id
                         + " is dropped, as "
-                        + (isDown ? "it does not answer" : "there are enough voters"));
+                        + (isDown
+                                ? "it does not answer"
+                                : "there are enough voters"
+                                        + (member.inZone(voters) > 0 ? " in " + member.zone : "")));
     }
 
     private static List<MemberState> where(List<MemberState> states, Predicate<MemberState> test) {

@@ -64,6 +64,7 @@ public final class RaftSettings {
                     ClusterSettings.INITIAL_ONLY,
                     ClusterSettings.AUTOPILOT,
                     ClusterSettings.VOTERS,
+                    ClusterSettings.ZONE,
                     ClusterSettings.REPLACE_AFTER,
                     ClusterSettings.LEAVE_ON_STOP,
                     ClusterSettings.OPEN_TIMEOUT,

@@ -41,6 +41,7 @@ final class ClusterObserver {
     private final JoinRequests requests;
     private final boolean autopilot;
     private final long graceNanos;
+    private final String zone;
     private final Map<String, Long> silentSince = new HashMap<>();
     private final Map<String, Long> unreadySince = new HashMap<>();
     private final Map<String, Long> leavingSince = new HashMap<>();
@@ -54,6 +55,7 @@ final class ClusterObserver {
         this.health = health;
         this.requests = requests;
         this.autopilot = settings.get(ClusterSettings.AUTOPILOT);
+        this.zone = settings.get(ClusterSettings.ZONE);
         this.graceNanos = settings.get(ClusterSettings.REPLACE_AFTER).toNanos();
     }
 
@@ -134,8 +136,8 @@ final class ClusterObserver {
         boolean isLeaving = requests.isLeaving(id);
         long leaving = lasted(leavingSince, id, votes && isLeaving, now);
         return id.equals(view.self.id())
-                ? new MemberState(id, votes, Health.READY, leaving > SUCCESSOR_NANOS)
-                : new MemberState(id, votes, grade(id, votes, now), isLeaving);
+                ? new MemberState(id, votes, Health.READY, leaving > SUCCESSOR_NANOS, zone)
+                : new MemberState(id, votes, grade(id, votes, now), isLeaving, health.zone(id));
     }
 
     private Health grade(String id, boolean votes, long now) {

@@ -1,7 +1,7 @@
 package concord.raft.members;
 
-import concord.core.Cluster;
 import concord.core.ConcordException;
+import concord.raft.autopilot.AutopilotPlanner;
 import concord.raft.message.Reply.Standing;
 import concord.raft.message.Reply.Verdict;
 import concord.raft.peer.Peer;
@@ -74,7 +74,7 @@ public final class JoinRequests {
     }
 
     private Verdict admit(Peer applicant, int members) {
-        if (members >= Cluster.MAX_INSTANCES) {
+        if (members >= AutopilotPlanner.MAX_MEMBERS) {
             return new Verdict(
                     Standing.REFUSED,
                     "the cluster has "

@@ -265,6 +265,11 @@ public final class MemberHealth {
         return handshakes.containsKey(id) && report(id).canServe();
     }
 
+    /// The zone that a member has last reported, or empty.
+    String zone(String id) {
+        return Optional.ofNullable(handshakes.get(id)).map(Handshake::zone).orElse("");
+    }
+
     /// The members that last reported that they have no autopilot.
     public List<String> withoutAutopilot() {
         return handshakes.values().stream()

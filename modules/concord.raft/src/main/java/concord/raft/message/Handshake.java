@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 /// @param version its Concord version; members of 0.1.0-SNAPSHOT report none
 /// @param time its wall-clock time; members of 0.1.0-SNAPSHOT report none
 /// @param autopilot whether it has `cluster.autopilot`
+/// @param zone its `cluster.zone`, or empty
 /// @param problem why it has no leader; empty if it has one
 /// @param health whether it can serve
 public record Handshake(
@@ -41,6 +42,7 @@ public record Handshake(
         Optional<String> version,
         Optional<Instant> time,
         boolean autopilot,
+        String zone,
         String problem,
         HealthReport health) {
 
@@ -72,6 +74,7 @@ public record Handshake(
                 Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())),
                 false,
                 "",
+                "",
                 HealthReport.UNREPORTED);
     }
 
@@ -79,11 +82,11 @@ public record Handshake(
     public Handshake with(Capabilities told, HealthReport fit) {
         return new Handshake(
                 node, name, cluster, agreed, members, membersAt, told, version, time, autopilot,
-                problem, fit);
+                zone, problem, fit);
     }
 
     /// The copy that a member with `cluster.autopilot` sends.
-    public Handshake withAutopilot(String noLeader) {
+    public Handshake withAutopilot(String ownZone, String noLeader) {
         return new Handshake(
                 node,
                 name,
@@ -95,6 +98,7 @@ public record Handshake(
                 version,
                 time,
                 true,
+                ownZone,
                 noLeader,
                 health);
     }
@@ -152,6 +156,9 @@ public record Handshake(
         if (autopilot) {
             object.put("autopilot", true).put("problem", problem);
         }
+        if (!zone.isEmpty()) {
+            object.put("zone", zone);
+        }
         Json.members(object, members);
         return Json.bytes(object);
     }
@@ -176,6 +183,7 @@ public record Handshake(
                 Optional.ofNullable(object.get("timeMillis"))
                         .map(it -> Instant.ofEpochMilli(it.asLong())),
                 object.path("autopilot").asBoolean(),
+                object.path("zone").asText(),
                 object.path("problem").asText(),
                 HealthReport.read(object.path("fitness")));
     }

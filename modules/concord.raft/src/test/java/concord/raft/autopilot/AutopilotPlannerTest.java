@@ -3,7 +3,6 @@ package concord.raft.autopilot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.core.Cluster;
 import concord.raft.autopilot.AutopilotPlanner.Change;
 import concord.raft.autopilot.AutopilotPlanner.HandOver;
 import concord.raft.autopilot.AutopilotPlanner.Health;
@@ -30,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The planner's decisions, case by case and over random histories.
 class AutopilotPlannerTest {
 
-    /// Voters are upper case and `A` leads. `>` is leaving, `?` unsure, `!` down and `x` gone.
+    /// Voters are upper case and `A` leads. `>` is leaving, `?` unsure, `!` down and `x` gone. A
+    /// digit is a zone.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -58,6 +58,13 @@ class AutopilotPlannerTest {
                     A>           | 3 |
                     A b c d      | 3 | b gets a vote; c gets a vote
                     A B? C D     | 3 | B is dropped, as there are enough voters
+                    A1 b1 c2 d2 e3    | 3 | c gets a vote; e gets a vote
+                    A1 B2 C3> d1 e3   | 3 | C leaves; e gets a vote
+                    A1 B1 C2 D3       | 3 | B is dropped, as there are enough voters in 1
+                    A1 B1 C2 d2 e3    | 3 | B is dropped, as there are enough voters in 1; e gets a vote
+                    A1 B1 C2 d2 e     | 3 |
+                    A1 B1 C2? d3      | 3 |
+                    A1 B1 C2 D2 E3 f4 | 5 |
                     """)
     void decides(String members, int target, @Nullable String expected) {
         List<MemberState> states =
@@ -72,7 +79,7 @@ class AutopilotPlannerTest {
 
     private static MemberState member(String text) {
         Health health =
-                switch (text.substring(1)) {
+                switch (text.substring(1).replaceAll("\\d", "")) {
                     case "?" -> Health.UNSURE;
                     case "!" -> Health.DOWN;
                     case "x" -> Health.GONE;
@@ -82,7 +89,8 @@ class AutopilotPlannerTest {
                 text.substring(0, 1),
                 Character.isUpperCase(text.charAt(0)),
                 health,
-                text.endsWith(">"));
+                text.endsWith(">"),
+                text.replaceAll("\\D", ""));
     }
 
     private static Set<String> clauses(Step step) {
@@ -94,7 +102,7 @@ class AutopilotPlannerTest {
 
     @Test
     void admitsApplicantsTogetherUpToTheLimit() {
-        List<String> applicants = IntStream.range(0, 60).mapToObj(i -> "n" + i).toList();
+        List<String> applicants = IntStream.range(0, 70).mapToObj(i -> "n" + i).toList();
 
         Change change =
                 (Change)
@@ -102,7 +110,7 @@ class AutopilotPlannerTest {
                                 .orElseThrow();
 
         assertEquals(List.of("A"), change.voters());
-        assertEquals(applicants.subList(0, Cluster.MAX_INSTANCES - 1), change.learners());
+        assertEquals(applicants.subList(0, 62), change.learners());
     }
 
     @Test
@@ -128,7 +136,7 @@ class AutopilotPlannerTest {
             this.seed = seed;
             this.random = new Random(seed);
             this.target = 1 + 2 * random.nextInt(3);
-            states.put(leader, new MemberState(leader, true, Health.READY, false));
+            states.put(leader, zoned(leader, true, Health.READY, false));
         }
 
         void run() {
@@ -155,6 +163,15 @@ class AutopilotPlannerTest {
                     count(it -> it.votes() && it.isReady())
                             == Math.min(target, count(MemberState::isReady)),
                     "as many vote as can");
+            List<MemberState> voters = states.values().stream().filter(MemberState::votes).toList();
+            long zones = states.values().stream().map(MemberState::zone).distinct().count();
+            if (voters.size() == 3
+                    && zones == 3
+                    && voters.stream().allMatch(MemberState::isReady)) {
+                check(
+                        voters.stream().allMatch(it -> it.inZone(voters) == 1),
+                        "the votes are spread");
+            }
         }
 
         private void happen() {
@@ -164,14 +181,13 @@ class AutopilotPlannerTest {
                 case 1 ->
                         states.put(
                                 any.id(),
-                                new MemberState(
-                                        any.id(), any.votes(), any.health(), any.isReady()));
+                                zoned(any.id(), any.votes(), any.health(), any.isReady()));
                 case 2 -> leader = any.votes() && any.isReady() ? any.id() : leader;
                 case 3 -> states.put(any.id(), with(any, Health.READY));
                 default -> {
                     List<Health> all = List.of(Health.values());
                     Health health = all.get(random.nextInt(all.size()));
-                    states.put(any.id(), new MemberState(any.id(), any.votes(), health, false));
+                    states.put(any.id(), zoned(any.id(), any.votes(), health, false));
                     if (any.id().equals(leader) || !hasMajority()) {
                         states.put(any.id(), any);
                     }
@@ -214,11 +230,10 @@ class AutopilotPlannerTest {
             for (String id : change.voters()) {
                 MemberState old = get(id);
                 check(old.votes() || (old.isReady() && old.stays()), "a new voter is up to date");
-                next.put(id, new MemberState(id, true, old.health(), old.isLeaving()));
+                next.put(id, zoned(id, true, old.health(), old.isLeaving()));
             }
             for (String id : change.learners()) {
-                MemberState old =
-                        states.getOrDefault(id, new MemberState(id, false, Health.UNSURE, false));
+                MemberState old = states.getOrDefault(id, zoned(id, false, Health.UNSURE, false));
                 check(!old.votes() && next.put(id, old) == null, "no voter is demoted");
             }
             states.values().stream()
@@ -230,8 +245,14 @@ class AutopilotPlannerTest {
             check(hasMajority(), "a majority of the new voters is ready");
         }
 
+        private static MemberState zoned(
+                String id, boolean votes, Health health, boolean isLeaving) {
+            return new MemberState(
+                    id, votes, health, isLeaving, "z" + Math.floorMod(id.hashCode(), 3));
+        }
+
         private static MemberState with(MemberState member, Health health) {
-            return new MemberState(member.id(), member.votes(), health, member.isLeaving());
+            return zoned(member.id(), member.votes(), health, member.isLeaving());
         }
 
         private MemberState get(String id) {

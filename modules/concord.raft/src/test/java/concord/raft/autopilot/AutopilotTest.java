@@ -244,4 +244,21 @@ class AutopilotTest {
     private static void assertMentions(Throwable failure, String text) {
         assertTrue(String.valueOf(failure.getMessage()).contains(text), failure::getMessage);
     }
+
+    @Test
+    @Tag("long")
+    void theVotesMoveToDifferentZones() {
+        try (Fleet zoned = new Fleet(directory.resolve("zoned"))) {
+            zoned.set("cluster.zone", "one").start("a", "b", "c");
+            zoned.set("cluster.zone", "two").start("d").set("cluster.zone", "three").start("e");
+            Await.until(
+                    "votes in all zones",
+                    () ->
+                            zoned.get("d")
+                                    .quorum()
+                                    .voters()
+                                    .containsAll(List.of(zoned.id("d"), zoned.id("e"))));
+            zoned.awaitRest(3);
+        }
+    }
 }

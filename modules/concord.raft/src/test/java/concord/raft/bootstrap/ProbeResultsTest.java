@@ -20,7 +20,7 @@ class ProbeResultsTest {
                         "",
                         List.of(new Peer("n", new Endpoint("127.0.0.1", 1))),
                         0)
-                .withAutopilot(problem);
+                .withAutopilot("", problem);
     }
 
     private static boolean firstPrevails(Handshake... found) {

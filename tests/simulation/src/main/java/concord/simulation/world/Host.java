@@ -116,6 +116,9 @@ final class Host {
                     isFounder && !hasJoined() ? world.founders : world.memberList());
             own.put("cluster.join-only", "" + !isFounder);
         }
+        if (world.zones > 0) {
+            own.put("cluster.zone", "z" + port % world.zones);
+        }
         return Settings.parse(own);
     }
 

@@ -40,6 +40,7 @@ final class World {
     final long syncNanos;
     final int thinkMillis;
     final boolean leavesOnStop;
+    final int zones;
     final Map<String, String> settings = new TreeMap<>();
 
     /// All that are not retired.
@@ -70,6 +71,7 @@ final class World {
         this.syncNanos = dice.oneOf(300, 300, 2_000, 8_000) * 1_000L;
         this.thinkMillis = dice.oneOf(300, 1_000, 3_000);
         this.leavesOnStop = kind == Kind.AUTOPILOT && !dice.oneIn(4);
+        this.zones = kind == Kind.AUTOPILOT ? dice.oneOf(0, 0, 2, 3) : 0;
         this.discoveryLag = dice.oneOf(0, 0, 2_000, 10_000) * MILLI;
         this.era = new Era("first/", timeline);
         this.nemesis = new Nemesis(this, dice);
