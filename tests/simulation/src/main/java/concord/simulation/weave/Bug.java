@@ -33,6 +33,7 @@ public enum Bug {
     ONLY_LEARNERS,
     START_APPENDERS,
     COMPLETES_CHANGE,
+    STAY_OPEN,
 
     UNLOCKED_ELECTION,
     UNSTORED_VOTE,
@@ -67,6 +68,7 @@ public enum Bug {
             case COMPLETES_CHANGE ->
                     unhook(weaver, "MemberHooks.completesChange", "isTransitional", 1);
 
+            case STAY_OPEN -> unhook(weaver, "MemberHooks.stayOpen", "close", 0);
             case UNLOCKED_ELECTION -> unhook(weaver, "VoteHooks.begin", "initElection", 2);
             case UNSTORED_VOTE -> unhook(weaver, "VoteHooks.store", "persistMetadata", 1);
             case STALE_LOG_TIME ->
