@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.server.RaftConfiguration;
 
-/// Handles requests from other members. Callers outside the cluster can only ask for an handshake
-/// or take part in formation.
+/// Handles requests from other members. Callers outside the cluster can only ask for a handshake or
+/// take part in formation.
 final class PeerRequestHandler implements PeerService.Handler {
 
     private final ClusterMode mode;

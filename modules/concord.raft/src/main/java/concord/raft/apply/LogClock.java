@@ -44,6 +44,7 @@ public final class LogClock {
     private long offset;
 
     private long term = -1;
+    private long heardTerm = -1;
     private boolean known;
     private long newest;
     private long slewedAt;
@@ -68,6 +69,11 @@ public final class LogClock {
         return known;
     }
 
+    /// Whether the estimate rests on more than an entry, which may be old when it is applied.
+    public synchronized boolean isCurrent() {
+        return known && heardTerm == term;
+    }
+
     /// The estimate for another member.
     public synchronized Reading reading() {
         return new Reading(now(), term);
@@ -85,6 +91,7 @@ public final class LogClock {
     public synchronized void heard(Reading reading, Duration roundTrip) {
         long least = reading.millis - monotonicMillis();
         follow(reading.term, least, least + roundTrip.toMillis());
+        heardTerm = Math.max(heardTerm, reading.term);
         known = true;
     }
 
@@ -117,6 +124,7 @@ public final class LogClock {
     /// Called when this member becomes leader: log time now follows its monotonic clock.
     public synchronized void lead(long ownTerm) {
         term = Math.max(term, ownTerm);
+        heardTerm = term;
         long monotonic = monotonicMillis();
         if (!known) {
             offset = now() - monotonic;

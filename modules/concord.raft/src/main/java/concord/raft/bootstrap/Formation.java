@@ -248,14 +248,17 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                                     silent));
         }
         List<Peer> members = fresh.values().stream().limit(expected).toList();
-        return members.getFirst().equals(self)
-                ? propose(new ClusterProposal(newId, self.id(), members), others)
-                : new Wait(
-                        "Waiting for member "
-                                + members.getFirst()
-                                + " to form cluster "
+        ClusterProposal own = new ClusterProposal(newId, self.id(), members);
+        if (!members.getFirst().equals(self)) {
+            return new Wait(
+                    "Waiting for member " + members.getFirst() + " to form cluster " + name + ".");
+        }
+        return others.has(it -> outranks(it, own))
+                ? new Wait(
+                        "Waiting for members that have agreed to another proposal of cluster "
                                 + name
-                                + ".");
+                                + ".")
+                : propose(own, others);
     }
 
     private Stream<Peer> peers(ProbeResults others) {

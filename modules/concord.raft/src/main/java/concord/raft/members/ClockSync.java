@@ -13,6 +13,7 @@ public final class ClockSync {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long GRACE_MILLIS = 100;
 
     /// The minimum time a new leader waits for a slow member to report the log time. Without a
     /// reply it uses its wall clock, and a wrong wall clock expires leases early.
@@ -52,17 +53,17 @@ public final class ClockSync {
                 });
     }
 
-    /// Asks all other members for the log time, unless it is already known. Retries once if none
+    /// Asks all other members for the log time, unless its own is current. Retries once if none
     /// replies, because the connections may be new.
     ///
-    /// @return completes with the first reply, or when all requests have failed
+    /// @return completes with the first current reply, or when all requests have failed
     public CompletableFuture<Void> learnTime() {
         return askAll().thenCompose(ignored -> askAll());
     }
 
     private CompletableFuture<Void> askAll() {
         CompletableFuture<Void> learned = new CompletableFuture<>();
-        if (clock.isKnown()) {
+        if (clock.isCurrent()) {
             learned.complete(null);
             return learned;
         }
@@ -72,12 +73,19 @@ public final class ClockSync {
                 view.others().stream()
                         .map(peer ->
                                 time(peer, view.raft.term() - 1, timeout)
-                                        .thenRun(() -> learned.complete(null)))
+                                        .thenRun(() -> answered(learned)))
                         .toArray(CompletableFuture[]::new);
         var unused =
                 CompletableFuture.allOf(answers)
                         .whenComplete((result, failure) -> learned.complete(null));
         return learned;
+    }
+
+    /// After a reply from an earlier term, the other members get a moment to do better.
+    private void answered(CompletableFuture<Void> learned) {
+        var unused =
+                learned.completeOnTimeout(
+                        null, clock.isCurrent() ? 0 : GRACE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private CompletableFuture<Void> time(Peer peer, long assumedTerm, Duration timeout) {

@@ -79,6 +79,10 @@ public final class MembershipController implements AutoCloseable {
 
     /// Has a command carried out, and waits for that.
     Reply execute(Message.Command command) {
+        if (command instanceof Message.Add add) { // here, a wrong address holds up no other change
+            newcomers.greet(
+                    Planner.newcomer(add, Membership.of(view.raft.configuration().orElseThrow())));
+        }
         Submitted submitted = new Submitted(command, new CompletableFuture<>());
         long begun = view.timing.nanos();
         try {

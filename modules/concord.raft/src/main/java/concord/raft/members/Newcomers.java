@@ -66,7 +66,7 @@ public record Newcomers(ClusterView view, CommonCapabilities common, LongSupplie
     ///
     /// @param membersAt the log index of a committed configuration without the new member
     void invite(Peer peer, long membersAt) {
-        Handshake other = greet(peer);
+        Handshake other = hello(peer.address());
         verify(peer, other);
         if (!other.isMember()) {
             Message invite = new Message.Invite(view.id(), view.name, membersAt, view.raft.term());
@@ -87,9 +87,10 @@ public record Newcomers(ClusterView view, CommonCapabilities common, LongSupplie
                 "the handshake with the new member");
     }
 
-    private Handshake greet(Peer peer) {
+    /// Waits until a new member listens.
+    void greet(Peer peer) {
         try {
-            return view.timing.retry(GREETING_LIMIT, GREETING_PAUSE, () -> hello(peer.address()));
+            view.timing.retry(GREETING_LIMIT, GREETING_PAUSE, () -> hello(peer.address()));
         } catch (ConcordException.Unavailable e) {
             throw new ConcordException.Unavailable(
                     ("no member answers at %s, and nothing was changed; start %s with an empty data.dir"

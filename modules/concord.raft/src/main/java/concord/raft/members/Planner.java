@@ -83,12 +83,20 @@ record Planner(boolean autopilot, int voters) {
         return Stream.concat(readdress(seen).stream(), members).toList();
     }
 
-    private Step add(Observation seen, Message.Add add) {
+    /// The member that a command adds.
+    ///
+    /// @throws ConcordException if it cannot be added
+    static Peer newcomer(Message.Add add, Membership before) {
         Peer peer =
                 new Peer(add.id(), Endpoint.parse("the address of the new member", add.address()));
-        Membership before = seen.membership();
         requireNew(add.id(), before);
         requireRoom(before.voters(), add.replaces());
+        return peer;
+    }
+
+    private Step add(Observation seen, Message.Add add) {
+        Membership before = seen.membership();
+        Peer peer = newcomer(add, before);
         // A smaller cluster works only while all are up, so two changes lose nothing there.
         boolean atOnce = add.atOnce() && before.voters().size() >= 3;
         if (atOnce && add.replaces().equals(seen.leader())) {

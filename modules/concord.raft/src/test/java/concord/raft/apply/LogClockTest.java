@@ -126,6 +126,17 @@ class LogClockTest {
                 reading, LogClock.Reading.read(Arrays.copyOf(reading.encoded(), Long.BYTES), 7));
     }
 
+    @Test
+    void aTimeThatComesOnlyFromAnEntryCallsForAReading() {
+        hear(1, 60_000);
+        clock.applied(2, 1_000);
+        hear(1, 60_000);
+        assertFalse(clock.isCurrent());
+        hear(2, 59_000);
+        assertTrue(clock.isCurrent());
+        assertEquals(59_000, clock.now());
+    }
+
     private void hear(long term, long millis) {
         clock.heard(new LogClock.Reading(millis, term), Duration.ZERO);
     }
