@@ -7,7 +7,6 @@ import concord.core.auth.Access;
 import concord.core.facade.AccessFacade;
 import concord.core.request.ProtocolRequest;
 import concord.core.spi.EndpointProvider;
-import concord.raft.peer.Endpoint;
 import concord.web.EtcdProvider;
 import java.util.List;
 
