@@ -228,7 +228,7 @@ final class Appender extends LogAppenderBase {
                 Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next, last);
                 then = () -> sendUnlessRewound(excerpt);
             } else {
-                SnapshotSender.send(this, snapshot, links.bulk(to));
+                SnapshotSender.send(this, snapshot, links, to);
                 then = () -> installed(snapshot);
             }
         } catch (InterruptedException e) {

@@ -2,11 +2,13 @@ package concord.raft.net;
 
 import concord.raft.disk.StoredMembership;
 import concord.raft.peer.Connection;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Links;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -18,23 +20,25 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 final class SnapshotSender {
 
     /// The follower syncs the whole file before its last reply: about a minute for 10 GB.
-    private static final long REPLY_SECONDS = 120;
+    private static final Duration REPLY_LIMIT = Duration.ofMinutes(2);
 
     private final LogAppender leader;
-    private final Connection connection;
+    private final Links links;
+    private final Endpoint to;
 
     /// Replies, and at last the status of the stream.
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
-    private SnapshotSender(LogAppender leader, Connection connection) {
+    private SnapshotSender(LogAppender leader, Links links, Endpoint to) {
         this.leader = leader;
-        this.connection = connection;
+        this.links = links;
+        this.to = to;
     }
 
     /// Returns when the follower has this snapshot, or a state that is at least as new.
-    static void send(LogAppender leader, SnapshotInfo snapshot, Connection connection)
+    static void send(LogAppender leader, SnapshotInfo snapshot, Links links, Endpoint to)
             throws IOException, InterruptedException {
-        new SnapshotSender(leader, connection).send(snapshot);
+        new SnapshotSender(leader, links, to).send(snapshot);
     }
 
     private void send(SnapshotInfo snapshot) throws IOException, InterruptedException {
@@ -43,10 +47,11 @@ final class SnapshotSender {
                 StoredMembership.entry(
                         leader.getServer().getRaftStorage().getStorageDir().getRoot().toPath());
         Connection.Stream<InstallSnapshotRequestProto> stream =
-                connection.open(
-                        RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(),
-                        received::add,
-                        received::add);
+                links.bulk(to)
+                        .open(
+                                RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(),
+                                received::add,
+                                received::add);
         try {
             boolean isFirst = true;
             for (InstallSnapshotRequestProto chunk :
@@ -68,10 +73,10 @@ final class SnapshotSender {
 
     /// Waits for the next reply.
     private boolean wantsMore() throws IOException, InterruptedException {
-        Object next = received.poll(REPLY_SECONDS, TimeUnit.SECONDS);
+        Object next = links.awaitBulk(to, received, REPLY_LIMIT);
         if (!(next instanceof InstallSnapshotReplyProto reply)) {
             if (next == null) {
-                connection.renew();
+                links.bulk(to).renew();
             }
             throw new IOException("the snapshot was not acknowledged: " + next);
         }

@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -74,6 +76,22 @@ public final class Links implements AutoCloseable {
     /// The connection for entries and snapshots.
     public Connection bulk(Endpoint to) {
         return link(to).bulk;
+    }
+
+    /// Waits long for a reply on the [#bulk] connection, and sends a request each second meanwhile.
+    /// A machine that has lost power resets its old connections only when data arrives.
+    ///
+    /// @return null at the limit
+    public <T> @Nullable T awaitBulk(Endpoint from, BlockingQueue<T> replies, Duration limit)
+            throws InterruptedException {
+        for (long seconds = limit.toSeconds(); seconds > 0; seconds--) {
+            T reply = replies.poll(1, TimeUnit.SECONDS);
+            if (reply != null) {
+                return reply;
+            }
+            var unused = bulk(from).call(PeerCall.TERM.method(), request(new byte[0]), limit);
+        }
+        return null;
     }
 
     /// Sends a request to another member, in a call of its own.

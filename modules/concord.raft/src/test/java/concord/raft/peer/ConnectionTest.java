@@ -2,18 +2,26 @@ package concord.raft.peer;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
@@ -39,6 +47,29 @@ class ConnectionTest {
             for (SocketChannel socket : accepted) {
                 socket.close();
             }
+        }
+    }
+
+    /// The other machine takes a request, loses power, and resets the connection at the next byte.
+    @Test
+    void aLongWaitNoticesThatTheOtherMachineHasRestarted() throws Exception {
+        try (Links links = new Links("n1", () -> "", null, 1 << 20);
+                ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Endpoint to = new Endpoint("127.0.0.1", server.getLocalPort());
+            BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+            links.bulk(to).open(PeerCall.PROPOSE.method(), received::add, received::add);
+            var wait =
+                    new FutureTask<>(
+                            () -> links.awaitBulk(to, received, Duration.ofSeconds(20)) != null);
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream().write(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}); // SETTINGS
+                socket.setSoTimeout(500);
+                assertThrows(SocketTimeoutException.class, socket.getInputStream()::readAllBytes);
+                Thread.ofPlatform().start(wait);
+                socket.setSoTimeout(10_000);
+                assertTrue(socket.getInputStream().read() >= 0);
+            }
+            assertTrue(wait.get(), "the stream has ended");
         }
     }
 
