@@ -14,7 +14,9 @@ public final class LogTime {
     /// The slew and the drift of two clocks, each a thousandth.
     private static final double GAIN = 0.003;
 
-    private static final long ROUNDING_MILLIS = 10;
+    /// What a follower can gain on its leader in the twenty seconds of faults, without a good
+    /// reading.
+    private static final long DRIFT_MILLIS = 60;
 
     private final Timeline timeline;
 
@@ -41,7 +43,7 @@ public final class LogTime {
         if (lead == null) {
             return;
         }
-        if (lead > allowedLead + ROUNDING_MILLIS) {
+        if (lead > allowedLead + DRIFT_MILLIS) {
             timeline.fail(
                     "log time jumps ahead by "
                             + Math.round(lead - allowedLead)
@@ -55,7 +57,7 @@ public final class LogTime {
     ///
     /// @return whether log time jumps ahead with that
     public boolean restartsAt(long logTimeMillis) {
-        boolean jumps = lead(logTimeMillis) > allowedLead + ROUNDING_MILLIS;
+        boolean jumps = lead(logTimeMillis) > allowedLead + DRIFT_MILLIS;
         allowedLead = Math.max(allowedLead, lead(logTimeMillis));
         return jumps;
     }

@@ -116,6 +116,7 @@ final class Clients {
     }
 
     /// Checks a lock as Spring's leader election does.
+    @SuppressWarnings("LockNotBeforeTry") // nothing runs under the inner hold
     private static boolean reenters(FencedLock lock) {
         try {
             lock.lock();
