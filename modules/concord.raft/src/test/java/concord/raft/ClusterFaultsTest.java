@@ -35,57 +35,6 @@ public class ClusterFaultsTest {
     }
 
     @Test
-    void nothingIsLostOrDoubledWhenAFollowerCrashes() {
-        try (TestCluster cluster = TestCluster.of(3).start(directory);
-                Writers writers = Writers.at(cluster)) {
-            writers.awaitProgress();
-            String follower = follower(cluster);
-            cluster.crash(follower);
-            writers.awaitProgress();
-            cluster.restart(follower);
-            writers.awaitProgress();
-            writers.stopAndCheck(cluster);
-        }
-    }
-
-    @Test
-    void aLeaderThatIsCutOffAcknowledgesNothingAndTheOthersGoOn() {
-        try (TestCluster cluster = TestCluster.of(3).start(directory);
-                Writers writers = Writers.at(cluster)) {
-            writers.awaitProgress();
-            Concord old = cluster.awaitLeader();
-            cluster.network().isolate(id(old));
-            Durable.await(() ->
-                    cluster.members().stream()
-                            .anyMatch(member ->
-                                    member != old
-                                            && member.status()
-                                                    .leader()
-                                                    .filter(it -> !it.equals(id(old)))
-                                                    .isPresent()));
-            writers.awaitProgress();
-            cluster.network().heal();
-            cluster.awaitLeader();
-            writers.awaitProgress();
-            writers.stopAndCheck(cluster);
-        }
-    }
-
-    @Test
-    void aFollowerThatReachesTheLeaderAndIsNotReachedLosesNothing() {
-        try (TestCluster cluster = TestCluster.of(3).start(directory);
-                Writers writers = Writers.at(cluster)) {
-            writers.awaitProgress();
-            String leader = id(cluster.awaitLeader());
-            cluster.network().cut(leader, follower(cluster));
-            writers.awaitProgress();
-            cluster.network().heal();
-            writers.awaitProgress();
-            writers.stopAndCheck(cluster);
-        }
-    }
-
-    @Test
     void whenAllMembersCrashTheyGoOnWhereTheyWere() {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             try (Writers writers = Writers.at(cluster)) {

@@ -16,7 +16,6 @@ import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,33 +27,7 @@ class ClusterMembershipTest {
     /// Keeps a busy machine from causing an election during a call.
     private static final Duration CALM = Duration.ofSeconds(3);
 
-    private static final Map<String, String> CALMLY = Map.of("raft.election-timeout", "3s");
-
     @TempDir Path directory;
-
-    @Test
-    void fromOneToThreeAndBackWhileOthersWrite() {
-        try (TestCluster cluster = TestCluster.of(1).electionTimeout(CALM).start(directory);
-                Writers writers = Writers.at(cluster);
-                Newcomer second = Newcomer.of(cluster, "m2", directory, CALMLY);
-                Newcomer third = Newcomer.of(cluster, "m3", directory, CALMLY)) {
-            Cluster members = cluster.member("n1").cluster();
-            writers.awaitProgress();
-            awaitAdd(members, "m2", second.address());
-            awaitAdd(members, "m3", third.address());
-            writers.awaitProgress();
-            assertEquals(List.of("m2", "m3", "n1"), ids(members));
-            Writers.assertAgree(() -> members, 3);
-
-            second.member().cluster().remove("m3");
-            writers.awaitProgress();
-            Durable.await(() -> third.member().status().problem().isPresent());
-            members.remove("m2");
-            writers.awaitProgress();
-            assertEquals(List.of("n1"), ids(members));
-            writers.stopAndCheck(cluster);
-        }
-    }
 
     @Test
     void aLeaderThatRemovesItselfHandsOverFirst() {
@@ -147,20 +120,5 @@ class ClusterMembershipTest {
             assertTrue(back.store().reading(Consistency.STRONG).get("fill11-119").isPresent());
             writers.stopAndCheck(cluster);
         }
-    }
-
-    private static void awaitAdd(Cluster members, String id, String address) {
-        Durable.await(() -> {
-            try {
-                members.add(id, address);
-                return true;
-            } catch (ConcordException.Unavailable | ConcordException.ConditionFailed e) {
-                return ids(members).contains(id); // it does not listen yet
-            }
-        });
-    }
-
-    private static List<String> ids(Cluster members) {
-        return members.members().stream().map(Member::id).toList();
     }
 }

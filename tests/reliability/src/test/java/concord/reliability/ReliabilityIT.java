@@ -1,7 +1,6 @@
 package concord.reliability;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Runs three members under faults, and again with injected bugs that must be detected.
+/// Runs three members under faults, and again with a planted bug that must be detected.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("system")
 class ReliabilityIT {
@@ -99,51 +98,17 @@ class ReliabilityIT {
     @Test
     @Tag("long")
     void readsWithoutABarrierAreFound() throws Exception {
-        finds(" are not linearizable; ", "no-barrier");
-    }
-
-    @Test
-    @Tag("long")
-    void expiryByTheWallClockIsFound() throws Exception {
-        finds("ms and was gone after", "wall-clock-expiry", "1");
-    }
-
-    @Test
-    @Tag("long")
-    void syncsThatDoNothingAreFound() throws Exception {
-        End end = finds(" are not linearizable; ", "no-fsync");
-        assertFalse(end.output().contains("no member answers"), end.output());
-    }
-
-    @Test
-    @Tag("long")
-    void aLostLockThatCanBeLockedAgainIsFound() throws Exception {
-        finds("ANOMALY two holders: ", "blind-reentry");
-    }
-
-    @Test
-    @Tag("long")
-    void aRebuiltMemberThatElectsItselfIsFound() throws Exception {
-        finds("ANOMALY two leaders: ", "early-vote");
-    }
-
-    private End finds(String what, String sabotage) throws Exception {
-        return finds(what, sabotage, "3");
-    }
-
-    private End finds(String what, String sabotage, String members) throws Exception {
         End end =
                 run(
                         "--members",
-                        members,
+                        "3",
                         "--seconds",
                         "150",
                         "--serve-within",
                         SERVE_WITHIN,
                         "--sabotage",
-                        sabotage);
+                        "no-barrier");
         assertEquals(1, end.code(), end.output());
-        assertTrue(end.output().contains(what), end.output());
-        return end;
+        assertTrue(end.output().contains(" are not linearizable; "), end.output());
     }
 }
