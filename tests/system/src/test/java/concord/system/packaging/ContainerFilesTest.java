@@ -58,6 +58,7 @@ class ContainerFilesTest {
         }
 
         assertFalse(Settings.parse(texts).isSet(Settings.NODE_ID));
+        assertEquals(file.contains("kubernetes"), texts.remove("cluster.zone") != null);
         assertEquals(
                 Pattern.compile("(?m)^  ([a-z-]+): ")
                         .matcher(found("(?s)```yaml(.*?)```", text("docs/autopilot.md")).group(1))
