@@ -85,6 +85,19 @@ public final class Disk {
         return root.hasSynced(bytes);
     }
 
+    /// Makes a file appear, as on a shared volume.
+    public void provide(Path path, byte[] content) {
+        Inode node = root;
+        for (int i = 1; i < path.getNameCount(); i++) {
+            boolean isDirectory = i < path.getNameCount() - 1;
+            node =
+                    node.children.computeIfAbsent(
+                            path.getName(i).toString(), _ -> new Inode(isDirectory));
+        }
+        node.content = content.clone();
+        node.synced = content.clone();
+    }
+
     public boolean has(Path path) {
         return find(path) != null;
     }

@@ -100,17 +100,17 @@ final class Disaster {
         world.found(world.kind == World.Kind.SEATS ? 1 : 3);
         boolean isOffline = world.kind == World.Kind.BY_HAND;
         world.settings.put("backup.restore-if-empty", "" + !isOffline);
+        if (!isOffline) {
+            world.sharedFiles.put(BACKUPS.resolve(backupName), backup);
+            return;
+        }
         for (Host host : List.copyOf(world.hosts)) {
             runTool(
                             host,
                             () -> {
-                                Path file =
-                                        Files.createDirectories(isOffline ? Disk.MOUNT : BACKUPS)
-                                                .resolve(backupName);
-                                concord.core.file.Sync.force(Files.write(file, backup));
-                                return isOffline
-                                        ? new SnapshotFile(file).restore(host.settings(), true)
-                                        : file;
+                                Path copy = Files.write(Disk.MOUNT.resolve(backupName), backup);
+                                concord.core.file.Sync.force(copy);
+                                return new SnapshotFile(copy).restore(host.settings(), true);
                             })
                     .ifPresent(e -> world.timeline.fail("the restore has failed", e));
         }

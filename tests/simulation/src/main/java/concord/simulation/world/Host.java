@@ -91,6 +91,7 @@ final class Host {
         process.own("host", () -> this);
         process.setWallOffset(wallOffsetMillis);
         disk.attach(process);
+        world.sharedFiles.forEach(disk::provide);
         world.network.attach(process, port);
         return process;
     }

@@ -3,6 +3,7 @@ package concord.simulation.world;
 import concord.simulation.check.Timeline;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.net.Network;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ final class World {
     final boolean leavesOnStop;
     final int zones;
     final Map<String, String> settings = new TreeMap<>();
+
+    /// What every machine finds on a shared volume.
+    final Map<Path, byte[]> sharedFiles = new TreeMap<>();
 
     /// All that are not retired.
     final List<Host> hosts = new ArrayList<>();
