@@ -54,7 +54,7 @@ class ConnectionTest {
     @Test
     void aLongWaitNoticesThatTheOtherMachineHasRestarted() throws Exception {
         try (Links links = new Links("n1", () -> "", null, 1 << 20);
-                ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Endpoint to = new Endpoint("127.0.0.1", server.getLocalPort());
             BlockingQueue<Object> received = new LinkedBlockingQueue<>();
             links.bulk(to).open(PeerCall.PROPOSE.method(), received::add, received::add);
