@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/// Tells writes, reads and operators who leads, or why no member does.
+/// Tells writes, reads and operators which member is the leader, or why there is none.
 record ClusterStatus(
         EngineParts parts,
         ClusterView view,
