@@ -80,6 +80,11 @@
   <profiles>
     <profile>
       <id>long</id>
+      <activation>
+        <property>
+          <name>ci</name>
+        </property>
+      </activation>
       <properties>
         <jvm>${env.JAVA21_HOME}/bin/java</jvm>
       </properties>

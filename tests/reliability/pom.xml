@@ -152,6 +152,11 @@
     <!-- For build order: beside the system tests, the members of a fault run get no processor. -->
     <profile>
       <id>long</id>
+      <activation>
+        <property>
+          <name>ci</name>
+        </property>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>dev.concord</groupId>

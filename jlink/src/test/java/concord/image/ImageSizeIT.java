@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Both images keep to the sizes that `docs/deployment.md` promises.
+@Tag("packaging")
 class ImageSizeIT {
 
     @TempDir Path directory;

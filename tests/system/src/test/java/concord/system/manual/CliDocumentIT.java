@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Runs the manual's command-line examples with the image. Column widths depend on the server's
 /// port, so repeated spaces are ignored.
 @Tag("long")
+@Tag("operations")
 class CliDocumentIT {
 
     @TempDir Path directory;

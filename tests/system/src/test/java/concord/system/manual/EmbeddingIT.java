@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the claims of `docs/embedding.md`. [concord.system.packaging.SamplesIT] runs its
 /// commands.
+@Tag("packaging")
 class EmbeddingIT {
 
     private static final Path PAGE = Image.ROOT.resolve("docs/embedding.md");

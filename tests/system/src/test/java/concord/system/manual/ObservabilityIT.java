@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @SuppressWarnings("NullAway.Init") // the cluster comes before anything else
 @Tag("system")
+@Tag("operations")
 class ObservabilityIT {
 
     private static final Path PAGE = Image.ROOT.resolve("docs/observability.md");

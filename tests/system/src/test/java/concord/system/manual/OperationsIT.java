@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Follows `docs/operations.md` on simulated machines.
 @Tag("system")
+@Tag("operations")
 class OperationsIT {
 
     private static final Path PAGE = Image.ROOT.resolve("docs/operations.md");

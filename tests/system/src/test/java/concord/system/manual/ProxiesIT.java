@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the proxy configurations of `docs/deployment.md`, changing only addresses and paths.
 @Tag("system")
+@Tag("operations")
 class ProxiesIT {
 
     private static final String NGINX =

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the examples of `docs/tls.md` with the image. A server runs until the next one starts.
 @Tag("system")
+@Tag("operations")
 class TlsDocumentIT {
 
     private static final String START = "./concord start ";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two processes of the image with the settings of the Compose file: a voter, and a learner that
 /// comes and goes.
 @Tag("long")
+@Tag("packaging")
 class ComposeSettingsIT {
 
     @TempDir Path directory;

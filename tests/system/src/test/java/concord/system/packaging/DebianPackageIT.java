@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The image as a Debian package, built and checked by the scripts in `deploy/debian`.
 @Tag("system")
+@Tag("packaging")
 class DebianPackageIT {
 
     private static final Path SCRIPTS = Image.ROOT.resolve("deploy/debian").toAbsolutePath();

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Every command of the image, as a script runs it: its success, its failure, and the exit codes.
 @Tag("long")
+@Tag("operations")
 class CommandsIT {
 
     @TempDir static Path directory;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Gives the metrics of real members to the rules in `etcd-alerts.yml`.
 @Tag("system")
+@Tag("operations")
 class EtcdAlertsIT {
 
     @TempDir Path directory;

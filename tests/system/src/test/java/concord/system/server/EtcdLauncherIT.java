@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `etcd/bin/etcd` through a symbolic link.
+@Tag("operations")
 class EtcdLauncherIT {
 
     /// Receives one message as systemd does. Java has no Unix datagram sockets.

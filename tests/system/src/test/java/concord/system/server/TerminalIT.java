@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The command line as a person sees it, in a terminal.
 @SuppressWarnings("NullAway.Init") // the screen comes before each test
 @Tag("system")
+@Tag("operations")
 class TerminalIT {
 
     private static final String BAR = " {2}\\[[#-]{30}\\] +\\d+ %";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Members of the image send their spans to a collector.
 @Tag("long")
 @Tag("system")
+@Tag("operations")
 class TracingIT {
 
     private static final Path ROOT = Path.of(System.getProperty("project.root", ".."));

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /// Needs `etcd` and `etcdctl` 3.4 on the PATH.
 @Tag("system")
+@Tag("operations")
 class EtcdctlIT {
 
     @Test

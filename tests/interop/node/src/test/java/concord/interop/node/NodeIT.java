@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /// The browser and client tests in `tests/interop/node`, which Node.js runs against the image.
 @Tag("long")
 @Tag("system")
+@Tag("console")
 class NodeIT {
 
     private static final Path FOLDER =
