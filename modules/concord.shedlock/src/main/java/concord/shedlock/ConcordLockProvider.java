@@ -1,5 +1,6 @@
 package concord.shedlock;
 
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Delete;
 import concord.core.Key;
@@ -10,13 +11,21 @@ import concord.core.Written;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
-import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /// A ShedLock provider that stores one key with a TTL per scheduled task, under `shedlock/`.
-public final class ConcordLockProvider implements LockProvider {
+///
+/// Unlocking works on an interrupted thread. If the store does not answer, the release is repeated
+/// in the background until the lock would expire.
+public final class ConcordLockProvider implements ExtensibleLockProvider {
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Store store;
 
@@ -27,53 +36,98 @@ public final class ConcordLockProvider implements LockProvider {
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        return lock(configuration, Condition.ABSENT);
-    }
-
-    private Optional<SimpleLock> lock(LockConfiguration configuration, Condition condition) {
-        Key key = Key.of("shedlock/" + configuration.getName());
-        Written written =
-                store.put(
-                        Put.of(key, Value.of(Instant.now().toString()))
-                                .ttl(configuration.getLockAtMostFor())
-                                .when(condition));
-        return written.done()
-                ? Optional.of(new Held(configuration, key, written.revision()))
-                : Optional.empty();
+        Held lock = new Held(configuration, Value.of(Instant.now() + " " + UUID.randomUUID()));
+        try {
+            return lock.write(Condition.ABSENT);
+        } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
+            lock.releaseLater(
+                    Duration.ZERO); // the write may take effect, but the task does not run
+            throw e;
+        }
     }
 
     private final class Held extends AbstractSimpleLock {
 
         private final Key key;
-        private final long revision;
+
+        /// Identifies the holder even after a write whose revision it never learned.
+        private final Value owner;
 
         /// The minimum hold time counts from here, since the write may have waited for a leader.
-        private final long acquiredNanos = System.nanoTime();
+        private volatile long acquiredNanos = System.nanoTime();
 
-        Held(LockConfiguration configuration, Key key, long revision) {
+        /// Guards an extension, so that one which arrives late cannot shorten a later one.
+        private volatile long revision;
+
+        Held(LockConfiguration configuration, Value owner) {
             super(configuration);
-            this.key = key;
-            this.revision = revision;
+            this.key = Key.of("shedlock/" + configuration.getName());
+            this.owner = owner;
         }
 
-        /// Releases the lock now, or when its minimum hold time ends. An expired lock is left
-        /// alone, because it may have a new owner.
-        @Override
-        protected void doUnlock() {
-            Condition own = Condition.modRevision(revision);
-            Duration left =
-                    lockConfiguration
-                            .getLockAtLeastFor()
-                            .minusNanos(System.nanoTime() - acquiredNanos);
-            var unused =
-                    left.isPositive()
-                            ? store.put(Put.of(key, Value.of("done")).ttl(left).when(own))
-                            : store.delete(Delete.of(key).when(own));
+        Optional<SimpleLock> write(Condition condition) {
+            Written written =
+                    store.put(
+                            Put.of(key, owner)
+                                    .ttl(lockConfiguration.getLockAtMostFor())
+                                    .when(condition));
+            acquiredNanos = System.nanoTime();
+            revision = written.revision();
+            return written.done() ? Optional.of(this) : Optional.empty();
         }
 
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration longer) {
-            return lock(longer, Condition.modRevision(revision));
+            return new Held(longer, owner).write(Condition.modRevision(revision));
+        }
+
+        @Override
+        protected void doUnlock() {
+            boolean wasInterrupted = Thread.interrupted();
+            try {
+                if (!release(lockConfiguration.getLockAtLeastFor())) {
+                    releaseLater(lockConfiguration.getLockAtLeastFor());
+                }
+            } finally {
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+
+        void releaseLater(Duration minimum) {
+            CompletableFuture.delayedExecutor(
+                            RETRY.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    .execute(() -> {
+                        if (!release(minimum)
+                                && left(lockConfiguration.getLockAtMostFor()).isPositive()) {
+                            releaseLater(minimum);
+                        }
+                    });
+        }
+
+        /// Releases the lock now, or when its minimum hold time ends. An expired lock is left
+        /// alone, because it may have a new owner.
+        ///
+        /// @return whether the store has answered
+        private boolean release(Duration minimum) {
+            Condition own = Condition.value(owner);
+            Duration left = left(minimum);
+            try {
+                var unused =
+                        left.isPositive()
+                                ? store.put(Put.of(key, Value.of("done")).ttl(left).when(own))
+                                : store.delete(Delete.of(key).when(own));
+                return true;
+            } catch (ConcordException.Unavailable
+                    | ConcordException.Timeout
+                    | ConcordException.Overloaded e) {
+                return false;
+            }
+        }
+
+        private Duration left(Duration hold) {
+            return hold.minusNanos(System.nanoTime() - acquiredNanos);
         }
     }
 }

@@ -1,18 +1,30 @@
 package concord.shedlock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Range;
+import concord.core.Store;
+import concord.testkit.Await;
+import concord.testkit.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.KeepAliveLockProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// ShedLock's own executor on a store, without a framework.
 class ConcordLockProviderTest {
@@ -60,5 +72,63 @@ class ConcordLockProviderTest {
                 .orElseThrow()
                 .unlock();
         assertTrue(provider.lock(task(Duration.ZERO)).isEmpty());
+    }
+
+    @Test
+    void shedLocksKeepAliveWrapsIt() {
+        try (var renewals = Executors.newSingleThreadScheduledExecutor()) {
+            new KeepAliveLockProvider(new ConcordLockProvider(concord.store()), renewals)
+                    .lock(task(Duration.ZERO))
+                    .orElseThrow()
+                    .unlock();
+        }
+        SimpleLock longer =
+                provider.lock(task(Duration.ZERO))
+                        .orElseThrow()
+                        .extend(Duration.ofHours(1), Duration.ZERO)
+                        .orElseThrow();
+        assertTrue(provider.lock(task(Duration.ZERO)).isEmpty());
+        longer.unlock();
+        assertTrue(provider.lock(task(Duration.ZERO)).isPresent());
+    }
+
+    @Test
+    void anInterruptedThreadReleasesItsLock(@TempDir Path directory) {
+        try (Concord durable = Concord.open(directory)) {
+            SimpleLock lock =
+                    new ConcordLockProvider(durable.store())
+                            .lock(task(Duration.ZERO))
+                            .orElseThrow();
+            Thread.currentThread().interrupt();
+            lock.unlock();
+            assertTrue(Thread.interrupted());
+            assertTrue(durable.store().get("shedlock/report").isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void noLockOutlastsAnOutage(@TempDir Path directory) {
+        try (TestCluster cluster =
+                TestCluster.of(2).electionTimeout(Duration.ofSeconds(1)).start(directory)) {
+            Concord member = cluster.awaitLeader();
+            Store store = member.store().timeout(Await.PATIENCE).reading(Consistency.STRONG);
+            store.put("warm", 1);
+            LockProvider hurried = new ConcordLockProvider(store.timeout(Duration.ofSeconds(2)));
+            SimpleLock held = hurried.lock(task(Duration.ZERO)).orElseThrow();
+
+            cluster.network().isolate(member.status().node());
+            var late =
+                    new LockConfiguration(
+                            Instant.now(), "late", Duration.ofHours(1), Duration.ofHours(1));
+            assertThrows(
+                    ConcordException.Timeout.class, () -> hurried.lock(late)); // it is in the log
+            Await.until("the outage", () -> !member.status().ready());
+            held.unlock();
+            cluster.network().heal();
+
+            store.put("after", 1);
+            Await.until("both releases", () -> store.count(Range.prefix("shedlock/")) == 0);
+        }
     }
 }

@@ -3,12 +3,13 @@ package concord.spring;
 import concord.core.Store;
 import concord.shedlock.ConcordLockProvider;
 import java.util.Optional;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /// The starter's ShedLock provider, which is a [ConcordLockProvider] under its released name.
-public final class StoreLockProvider implements LockProvider {
+public final class StoreLockProvider implements ExtensibleLockProvider {
 
     private final LockProvider provider;
 
