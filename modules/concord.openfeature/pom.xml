@@ -31,6 +31,16 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-raft</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -2,6 +2,8 @@ package concord.openfeature;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Range;
 import concord.core.Store;
 import concord.core.recipe.ConfigValues;
 import concord.core.recipe.LiveConfig;
@@ -14,29 +16,32 @@ import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.ProviderEventDetails;
 import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An OpenFeature provider in which a flag is a key under a prefix. Evaluations read a local copy,
-/// and ignore their context: there are no targeting rules.
+/// and ignore their context: there are no targeting rules. While the store does not answer, the
+/// provider is stale and serves the last flags.
 ///
 /// ```java
 /// OpenFeatureAPI.getInstance().setProviderAndWait(new ConcordFeatureProvider(store, "flags/"));
 /// ```
 public final class ConcordFeatureProvider extends EventProvider {
 
+    private static final Duration PROBE_PERIOD = Duration.ofSeconds(2);
+
     private final Store store;
     private final List<String> prefixes;
     private volatile Map<String, JsonNode> flags = Map.of();
-    private volatile @Nullable LiveConfig<Map<String, JsonNode>> live;
+    private volatile @Nullable Thread monitor;
 
     /// Creates a provider, which reads the flags when OpenFeature initializes it.
     ///
@@ -54,26 +59,58 @@ public final class ConcordFeatureProvider extends EventProvider {
     /// Reads the flags and follows them. If the store does not answer, this throws, and the
     /// provider serves the flags as soon as it does.
     @Override
-    public void initialize(EvaluationContext context) {
+    public synchronized void initialize(EvaluationContext context) {
+        stopMonitor();
         try {
-            var read = LiveConfig.follow(store, ConcordFeatureProvider::flags, prefixes);
-            flags = read.get();
-            follow(read);
+            startMonitor(follow());
         } catch (ConcordException.Unavailable
                 | ConcordException.Timeout
                 | ConcordException.Overloaded e) {
-            AtomicInteger views = new AtomicInteger();
-            Function<ConfigValues, Map<String, JsonNode>> view =
-                    values -> {
-                        Map<String, JsonNode> next = flags(values);
-                        if (views.incrementAndGet() == 2) { // the first one is the empty start
-                            replace(next);
-                            emitProviderReady(ProviderEventDetails.builder().build());
-                        }
-                        return next;
-                    };
-            follow(LiveConfig.followEventually(store, view, prefixes));
+            startMonitor(null);
             throw e;
+        }
+    }
+
+    private void startMonitor(@Nullable LiveConfig<?> first) {
+        monitor = Thread.ofVirtual().name("concord-flags").start(() -> monitor(first));
+    }
+
+    /// A watch is silent on a member that is cut off, so only a strong read shows an outage.
+    private void monitor(@Nullable LiveConfig<?> first) {
+        LiveConfig<?> live = first;
+        try {
+            while (true) {
+                Thread.sleep(PROBE_PERIOD);
+                live = probe(live);
+            }
+        } catch (InterruptedException e) {
+            if (live != null) {
+                live.close();
+            }
+        }
+    }
+
+    /// @param live null while the provider is stale, like the result
+    private @Nullable LiveConfig<?> probe(@Nullable LiveConfig<?> live) {
+        try {
+            if (live != null) {
+                var unused =
+                        store.reading(Consistency.STRONG)
+                                .list(Range.prefix(prefixes.getFirst()).limit(1));
+                return live;
+            }
+            LiveConfig<?> again = follow();
+            emitProviderReady(ProviderEventDetails.builder().build());
+            return again;
+        } catch (ConcordException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                return live; // a shutdown, not an outage
+            }
+            if (live != null) {
+                live.close();
+                emitProviderStale(ProviderEventDetails.builder().message(e.getMessage()).build());
+            }
+            return null;
         }
     }
 
@@ -83,9 +120,13 @@ public final class ConcordFeatureProvider extends EventProvider {
         return flags;
     }
 
-    private void follow(LiveConfig<Map<String, JsonNode>> config) {
-        live = config;
+    private LiveConfig<?> follow() {
+        var config = LiveConfig.follow(store, ConcordFeatureProvider::flags, prefixes);
+        if (monitor == null) {
+            flags = config.get(); // the first flags are no change
+        }
         config.subscribe(this::replace);
+        return config;
     }
 
     private void replace(Map<String, JsonNode> next) {
@@ -98,19 +139,22 @@ public final class ConcordFeatureProvider extends EventProvider {
                         .sorted()
                         .toList();
         if (!changed.isEmpty()) {
-
             emitProviderConfigurationChanged(
                     ProviderEventDetails.builder().flagsChanged(changed).build());
         }
     }
 
     @Override
-    public void shutdown() {
-        var config = live;
-        if (config != null) {
-            config.close();
-        }
+    public synchronized void shutdown() {
+        stopMonitor();
         super.shutdown();
+    }
+
+    private void stopMonitor() {
+        Thread running = monitor;
+        if (running != null) {
+            running.interrupt();
+        }
     }
 
     @Override

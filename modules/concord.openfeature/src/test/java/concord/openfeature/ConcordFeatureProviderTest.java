@@ -11,16 +11,22 @@ import concord.core.Put;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.Value;
+import concord.testkit.Await;
+import concord.testkit.TestCluster;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.OpenFeatureAPI;
+import dev.openfeature.sdk.ProviderState;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The provider behind OpenFeature's own client.
 @Timeout(60)
@@ -96,5 +102,25 @@ class ConcordFeatureProviderTest {
         assertEquals(List.of("new", "old"), changes.take());
         assertTrue(flags.getBooleanValue("new", false));
         assertFalse(flags.getBooleanValue("old", false));
+    }
+
+    @Test
+    @Tag("long")
+    void aMemberThatIsCutOffIsStaleUntilItReturns(@TempDir Path directory) {
+        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+            cluster.awaitLeader().store().put("flags/count", 1);
+            api.setProviderAndWait(
+                    new ConcordFeatureProvider(cluster.member("n1").store(), "flags/"));
+            Client flags = api.getClient();
+
+            cluster.network().isolate("n1");
+            Await.until("stale", () -> flags.getProviderState() == ProviderState.STALE);
+            cluster.member("n2").store().timeout(Await.PATIENCE).put("flags/count", 2);
+            assertEquals(1, flags.getIntegerValue("count", 0));
+
+            cluster.network().heal();
+            Await.until("ready", () -> flags.getProviderState() == ProviderState.READY);
+            assertEquals(2, flags.getIntegerValue("count", 0));
+        }
     }
 }
