@@ -67,6 +67,7 @@
     <simpleclient.version>0.16.0</simpleclient.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <protobuf.version>4.31.1</protobuf.version>
+    <!-- Also in concord-web's LibraryCheck. -->
     <grpc.version>1.73.0</grpc.version>
     <!-- The version that grpc-core needs. -->
     <perfmark.version>0.27.0</perfmark.version>

@@ -15,7 +15,7 @@ module concord.core {
     requires com.fasterxml.jackson.core; // values are checked and minified by its streaming parser
     requires com.fasterxml.jackson.datatype.jdk8; // Optional in objects that are stored
     requires com.fasterxml.jackson.datatype.jsr310; // Instant, Duration and their like
-    requires com.google.re2j; // patterns from clients, matched in linear time
+    requires concord.re2j; // patterns from clients, matched in linear time
     requires static transitive org.jspecify; // null contracts, checked at compile time only
 
     exports concord.core;

@@ -47,6 +47,7 @@ public final class RaftEngineProvider implements EngineProvider {
 
     @Override
     public Settings complete(Settings settings) {
+        RatisLibrary.prepare();
         NetworkSettings.requireConsistent(settings);
         Path root = settings.get(Settings.DATA_DIR);
         try {
@@ -99,6 +100,7 @@ public final class RaftEngineProvider implements EngineProvider {
 
     @Override
     public void create(Settings settings, Image state) throws IOException {
+        RatisLibrary.prepare();
         RestoredDirectory.create(
                 settings, MemberList.parse(settings.get(ClusterSettings.MEMBERS)), state);
     }
@@ -123,6 +125,7 @@ public final class RaftEngineProvider implements EngineProvider {
             Machine machine,
             Observer observer,
             Surroundings surroundings) {
+        RatisLibrary.prepare();
         return new ClusterRecovery(settings, lost, machine, observer, surroundings).run();
     }
 }

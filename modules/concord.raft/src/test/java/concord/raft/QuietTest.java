@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuietTest {
 
     private static final String BACKEND = "slf4j-jdk14";
+    private static final String SECRET = "7c41e0b95ad2486f93b1";
 
     @TempDir Path directory;
 
@@ -119,6 +120,8 @@ class QuietTest {
                                     arguments[1],
                                     "cluster.members",
                                     arguments[2],
+                                    "cluster.secret",
+                                    SECRET,
                                     "raft.election-timeout",
                                     "2s"));
             try (Concord concord = Concord.open(settings)) {
@@ -139,7 +142,10 @@ class QuietTest {
     @ValueSource(strings = {"n1", "n3"})
     void aClusterMemberStopsWithoutAWarning(String leader) throws Exception {
         try (TestCluster cluster =
-                TestCluster.of(3).electionTimeout(Duration.ofSeconds(2)).start(directory)) {
+                TestCluster.of(3)
+                        .set("cluster.secret", SECRET)
+                        .electionTimeout(Duration.ofSeconds(2))
+                        .start(directory)) {
             Settings third = cluster.member("n3").settings();
             String members =
                     cluster.ids().stream()
@@ -158,6 +164,7 @@ class QuietTest {
             String stop = all.substring(all.indexOf("stopping"));
             assertTrue(stop.contains("INFO: Member n3 is closed."), all);
             assertFalse(stop.contains("WARNING") || stop.contains("SEVERE"), stop);
+            assertFalse(all.contains("sun.misc.Unsafe") || all.contains("restricted method"), all);
             assertFalse(all.contains("SLF4J") || all.contains("ratis.thirdparty.io.grpc"), all);
         }
     }

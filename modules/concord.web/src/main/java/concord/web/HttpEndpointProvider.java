@@ -77,6 +77,7 @@ public final class HttpEndpointProvider implements EndpointProvider {
 
     @Override
     public Endpoint start(Settings settings, Concord concord) {
+        LibraryCheck.check();
         return HttpEndpoint.start(settings, concord);
     }
 }

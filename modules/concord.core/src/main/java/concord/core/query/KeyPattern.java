@@ -1,10 +1,10 @@
 package concord.core.query;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.value.Utf8;
+import concord.re2j.Pattern;
+import concord.re2j.PatternSyntaxException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;

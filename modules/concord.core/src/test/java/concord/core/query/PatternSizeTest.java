@@ -3,9 +3,9 @@ package concord.core.query;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import concord.core.ConcordException;
+import concord.re2j.Pattern;
+import concord.re2j.PatternSyntaxException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,12 +1,12 @@
 package concord.core.machine;
 
-import com.google.re2j.Pattern;
 import concord.core.ConcordException;
 import concord.core.Query;
 import concord.core.command.Command;
 import concord.core.query.KeyPattern;
 import concord.fuzz.Inputs;
 import concord.fuzz.Target;
+import concord.re2j.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
