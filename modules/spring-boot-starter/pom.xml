@@ -18,6 +18,7 @@
     <!-- No warnings about annotations whose classes are optional. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <spring.boot.version>4.2.0</spring.boot.version>
+    <spring.boot3.version>3.5.16</spring.boot3.version>
     <spring.cloud.version>5.1.0</spring.cloud.version>
   </properties>
 
@@ -47,6 +48,10 @@
     <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-client-all</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
+      <artifactId>concord-openfeature</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.concord</groupId>
@@ -95,6 +100,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>dev.openfeature</groupId>
+      <artifactId>sdk</artifactId>
+      <version>${openfeature.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.concord</groupId>
       <artifactId>concord-web</artifactId>
       <scope>test</scope>
@@ -114,6 +125,31 @@
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-webmvc-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>jul-to-slf4j</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Its types are in signatures of spring-boot-test. -->
     <dependency>
       <groupId>org.assertj</groupId>
@@ -121,4 +157,56 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <!-- The same classes run again with Spring Boot 3 in place of 4. -->
+          <execution>
+            <id>boot3</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>boot3</reportNameSuffix>
+              <!-- These name classes that only Spring Boot 4 has. -->
+              <excludes>
+                <exclude>ActuatorTest, DefaultsTest, LockRegistryTest, QuietRatisTest, StarterTest, WebSliceTest, *$*</exclude>
+              </excludes>
+              <classpathDependencyExcludes>org.springframework*:*,io.micrometer:*,tools.jackson.core:*</classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-actuator-autoconfigure</artifactId>
+                  <version>${spring.boot3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-test-autoconfigure</artifactId>
+                  <version>${spring.boot3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>io.micrometer</groupId>
+                  <artifactId>micrometer-core</artifactId>
+                  <version>1.15.12</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-core</artifactId>
+                  <version>6.5.10</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-context</artifactId>
+                  <version>4.3.0</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

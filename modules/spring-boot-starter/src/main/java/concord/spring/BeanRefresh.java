@@ -5,8 +5,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
-import org.springframework.cloud.logging.LoggingRebinder;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /// Lets Spring Cloud bind beans again. It is loaded only if the application has that library.
@@ -15,15 +13,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class BeanRefresh {
 
     private BeanRefresh() {}
-
-    /// Spring set the log levels before the import was read.
-    static void applyLogLevels(ApplicationContext context, Set<String> imported) {
-        if (imported.stream().anyMatch(name -> name.startsWith("logging.level."))) {
-            context.getBeanProvider(LoggingRebinder.class)
-                    .ifAvailable(it ->
-                            it.onApplicationEvent(new EnvironmentChangeEvent(context, imported)));
-        }
-    }
 
     /// Rebinds the `@ConfigurationProperties` beans and replaces the `@RefreshScope` beans.
     ///

@@ -14,7 +14,10 @@ import org.springframework.core.env.Environment;
 /// entries, is set.
 @AutoConfiguration(
         after = MemberAutoConfiguration.class,
-        beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+        beforeName = {
+            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
+            "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
+        })
 @ConditionalOnProperty(CacheAutoConfiguration.TTL)
 public class CacheAutoConfiguration {
 

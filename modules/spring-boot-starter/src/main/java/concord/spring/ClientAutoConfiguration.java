@@ -22,7 +22,7 @@ public class ClientAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Client concordClient(ClientProperties properties, Optional<EarlyStore> early) {
-        return early.map(EarlyStore::client).orElseGet(properties::connect);
+        return early.map(it -> (Client) it.client()).orElseGet(properties::connect);
     }
 
     @Bean

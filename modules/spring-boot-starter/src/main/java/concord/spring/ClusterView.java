@@ -9,17 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
 
 /// The cluster as the application sees it, through its own member or its client.
 record ClusterView(Supplier<Status> status, Supplier<Optional<Quorum>> quorum, Cluster cluster) {
 
-    static ClusterView of(ObjectProvider<Concord> member, ObjectProvider<Client> client) {
-        Concord own = member.getIfAvailable();
+    /// No signature names the client, which an application may leave out.
+    static ClusterView of(BeanFactory beans) {
+        Concord own = beans.getBeanProvider(Concord.class).getIfAvailable();
         if (own != null) {
             return new ClusterView(own::status, () -> Optional.of(own.quorum()), own.cluster());
         }
-        Client remote = client.getObject();
+        Client remote = beans.getBean(Client.class);
         return new ClusterView(remote::status, remote::quorum, remote.cluster());
     }
 

@@ -6,25 +6,22 @@ import static java.lang.System.Logger.Level.WARNING;
 import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.recipe.ConfigValues;
+import concord.core.recipe.ConfigValues.Named;
 import concord.core.recipe.LiveConfig;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /// Reads the imported configuration, after Spring has prepared the environment and before it
 /// evaluates any condition or creates any bean.
@@ -35,7 +32,6 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final String SHARED = "application";
-    private static final ConfigurationPropertyName OWN = ConfigurationPropertyName.of("concord");
 
     /// Called by Spring.
     public ConfigImport() {}
@@ -55,40 +51,59 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
                             .formatted(marks.stream().map(it -> it.root).toList()));
         }
         // A child context shares the environment that its parent has filled.
-        if (!marks.isEmpty() && !environment.getPropertySources().contains(ConfigFollower.SOURCE)) {
+        if (marks.isEmpty() || environment.getPropertySources().contains(ConfigSource.NAME)) {
+            return;
+        }
+        if (isSliceTest(environment)) {
+            LOG.log(INFO, "This slice test has no store, so nothing is imported from Concord.");
+        } else {
             load(marks.getFirst(), context);
         }
+    }
+
+    private static boolean isSliceTest(Environment environment) {
+        return !environment.getProperty(
+                        EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, Boolean.class, true)
+                && ClassUtils.isPresent(
+                        "org.springframework.boot.test.autoconfigure.OverrideAutoConfiguration",
+                        null);
     }
 
     private static void load(ConfigLocation.Mark mark, ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         Duration timeout =
                 Binder.get(environment).bind(TIMEOUT, Duration.class).orElse(DEFAULT_TIMEOUT);
+        List<String> prefixes = prefixes(mark.root, environment);
         EarlyStore early = EarlyStore.open(environment, mark.bootstrap);
-        LiveConfig<Map<String, String>> config;
+        LiveConfig<List<Named>> config;
         try {
-            config = follow(early.store(), mark.root, prefixes(mark.root, environment), timeout);
+            config = follow(early.store(), mark.root, prefixes, timeout);
         } catch (RuntimeException e) {
             early.close();
             throw e;
         }
+        Runnable close =
+                () -> {
+                    config.close();
+                    early.close();
+                };
         var beans = (DefaultSingletonBeanRegistry) context.getBeanFactory();
         beans.registerSingleton("concordEarlyStore", early);
-        beans.registerSingleton(
-                "concordConfigFollower",
-                new ConfigFollower(config, mark.getName(), context, early));
+        ConfigFollower follower;
+        try {
+            follower = new ConfigFollower(config, prefixes, mark.getName(), context, early);
+        } catch (RuntimeException e) {
+            close.run();
+            throw e;
+        }
+        beans.registerSingleton("concordConfigFollower", follower);
         context.addApplicationListener(event -> {
             if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
                 config.close(); // before the bean that has taken the store over
             }
         });
         // Also if the context fails before a bean has taken the store over.
-        beans.registerDisposableBean(
-                "concordEarlyStore",
-                () -> {
-                    config.close();
-                    early.close();
-                });
+        beans.registerDisposableBean("concordEarlyStore", close::run);
     }
 
     /// From the lowest precedence to the highest, as Spring orders its own files.
@@ -102,15 +117,13 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
                 .toList();
     }
 
-    private static LiveConfig<Map<String, String>> follow(
+    private static LiveConfig<List<Named>> follow(
             Store store, ConfigLocation.Root root, List<String> prefixes, Duration timeout) {
         long began = System.nanoTime();
         for (boolean first = true; ; first = false) {
             try {
-                var config = LiveConfig.follow(store, ConfigImport::properties, prefixes);
-                LOG.log(
-                        INFO,
-                        "Imported %d properties from %s".formatted(config.get().size(), prefixes));
+                var config = LiveConfig.follow(store, ConfigValues::keys, prefixes);
+                LOG.log(INFO, "Imported %d keys from %s".formatted(config.get().size(), prefixes));
                 return config;
             } catch (ConcordException.Unavailable
                     | ConcordException.Timeout
@@ -122,7 +135,7 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
                     LOG.log(
                             WARNING,
                             problem + "Starting without it; it applies once it can be read.");
-                    return LiveConfig.followEventually(store, ConfigImport::properties, prefixes);
+                    return LiveConfig.followEventually(store, ConfigValues::keys, prefixes);
                 }
                 if (Duration.ofNanos(System.nanoTime() - began).compareTo(timeout) > 0
                         || Thread.currentThread().isInterrupted()) {
@@ -139,29 +152,5 @@ public final class ConfigImport implements ApplicationListener<ApplicationPrepar
                 LockSupport.parkNanos(RETRY.toNanos());
             }
         }
-    }
-
-    /// Leaves out Concord's own properties, which have opened the store already, and all but the
-    /// last spelling of a name, since Spring would not prefer that one.
-    private static Map<String, String> properties(ConfigValues values) {
-        Map<String, String> properties = new LinkedHashMap<>(values.properties());
-        Set<List<Object>> seen = new HashSet<>();
-        for (String text : List.copyOf(properties.keySet()).reversed()) {
-            ConfigurationPropertyName name = ConfigurationPropertyName.adapt(text, '.');
-            if (PropertyNames.isWithin(OWN, name)) {
-                LOG.log(
-                        WARNING,
-                        text + " is ignored: Concord's own properties cannot come from the store.");
-                properties.remove(text);
-            } else if (!seen.add(List.of(name, dashed(text)))) {
-                properties.remove(text);
-            }
-        }
-        return properties;
-    }
-
-    /// Tells `1-23` from `12-3`, which are one name to Spring's binder but not to `getProperty`.
-    private static String dashed(String name) {
-        return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])|_", "-").toLowerCase(Locale.ROOT);
     }
 }

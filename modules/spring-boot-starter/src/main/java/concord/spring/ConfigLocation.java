@@ -3,7 +3,6 @@ package concord.spring;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
 import org.springframework.boot.context.config.ConfigDataLoaderContext;
@@ -56,9 +55,11 @@ public final class ConfigLocation
     static final class Mark extends MapPropertySource {
 
         final Root root;
-        final BootstrapContext bootstrap;
 
-        Mark(Root root, BootstrapContext bootstrap) {
+        /// The `BootstrapContext`, whose package differs in Spring Boot 3.
+        final Object bootstrap;
+
+        Mark(Root root, Object bootstrap) {
             super("import of " + root, Map.of());
             this.root = root;
             this.bootstrap = bootstrap;
@@ -84,6 +85,6 @@ public final class ConfigLocation
 
     @Override
     public ConfigData load(ConfigDataLoaderContext context, Root root) {
-        return new ConfigData(List.of(new Mark(root, context.getBootstrapContext())));
+        return new ConfigData(List.of(new Mark(root, Boot3.call(context, "getBootstrapContext"))));
     }
 }

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -22,12 +21,15 @@ final class EarlyStore {
     private final LateObservers observers = new LateObservers();
     private final Runnable atShutdown = this::close;
     private @Nullable Concord member;
-    private @Nullable Client client;
+
+    /// Not declared as a [Client], which an application may leave out.
+    private @Nullable Object client;
+
     private volatile boolean taken;
 
     private EarlyStore() {}
 
-    static EarlyStore open(Environment environment, BootstrapContext bootstrap) {
+    static EarlyStore open(Environment environment, Object bootstrap) {
         EarlyStore early = new EarlyStore();
         if (OnClientProperties.areSet(environment)) {
             early.client =
@@ -46,22 +48,21 @@ final class EarlyStore {
         return early;
     }
 
-    private static Optional<MemberDiscovery> discovery(
-            Environment environment, BootstrapContext bootstrap) {
+    private static Optional<MemberDiscovery> discovery(Environment environment, Object bootstrap) {
         if (MemberProperties.of(environment).get(ClusterSettings.DISCOVERY)
                 != ClusterSettings.Discovery.CUSTOM) {
             return Optional.empty();
         }
-        if (!bootstrap.isRegistered(MemberDiscovery.class)) {
+        if (!(boolean) Boot3.call(bootstrap, "isRegistered", MemberDiscovery.class)) {
             throw new ConcordException.InvalidRequest(
                     "spring.config.import=concord: opens the member before any bean exists, so register"
                             + " the MemberDiscovery with SpringApplication.addBootstrapRegistryInitializer");
         }
-        return Optional.ofNullable(bootstrap.get(MemberDiscovery.class));
+        return Optional.of((MemberDiscovery) Boot3.call(bootstrap, "get", MemberDiscovery.class));
     }
 
     Store store() {
-        return member != null ? member.store() : Objects.requireNonNull(client).store();
+        return member != null ? member.store() : ((Client) Objects.requireNonNull(client)).store();
     }
 
     /// Hands the member over to its bean.
@@ -74,7 +75,7 @@ final class EarlyStore {
     }
 
     /// Hands the client over to its bean.
-    Client client() {
+    Object client() {
         taken = true;
         return Objects.requireNonNull(client);
     }
@@ -92,7 +93,7 @@ final class EarlyStore {
         if (member != null) {
             member.close();
         } else {
-            Objects.requireNonNull(client).close();
+            ((Client) Objects.requireNonNull(client)).close();
         }
     }
 }

@@ -1,8 +1,6 @@
 package concord.spring;
 
-import concord.client.Client;
-import concord.core.Concord;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,7 +18,7 @@ public class EndpointAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    MembersEndpoint concordEndpoint(ObjectProvider<Concord> member, ObjectProvider<Client> client) {
-        return new MembersEndpoint(ClusterView.of(member, client));
+    MembersEndpoint concordEndpoint(BeanFactory beans) {
+        return new MembersEndpoint(ClusterView.of(beans));
     }
 }

@@ -1,9 +1,6 @@
 package concord.spring;
 
-import concord.client.Client;
-import concord.core.Concord;
-import concord.core.Status;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -25,35 +22,13 @@ public class HealthAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "concordHealthIndicator")
-    HealthIndicator concordHealthIndicator(
-            ObjectProvider<Concord> member,
-            ObjectProvider<Client> client,
-            ObjectProvider<PrivateLocks> locks) {
-        return new StatusHealth(
-                ClusterView.of(member, client), locks.getIfAvailable(PrivateLocks::new));
-    }
-
-    private static final class StatusHealth extends AbstractHealthIndicator {
-
-        private final ClusterView view;
-        private final PrivateLocks locks;
-
-        StatusHealth(ClusterView view, PrivateLocks locks) {
-            super("cannot read the status of the store");
-            this.view = view;
-            this.locks = locks;
-        }
-
-        @Override
-        protected void doHealthCheck(Health.Builder health) {
-            Status status = view.status().get();
-            if (status.ready()) {
-                health.up();
-            } else {
-                health.outOfService();
+    HealthIndicator concordHealthIndicator(BeanFactory beans) {
+        return new AbstractHealthIndicator("cannot read the status of the store") {
+            @Override
+            protected void doHealthCheck(Health.Builder builder) {
+                StoreHealth health = StoreHealth.of(beans);
+                builder.status(health.status()).withDetails(health.details());
             }
-            health.withDetails(ClusterView.details(status, view.quorum().get()));
-            locks.warning().ifPresent(warning -> health.withDetail("warning", warning));
-        }
+        };
     }
 }

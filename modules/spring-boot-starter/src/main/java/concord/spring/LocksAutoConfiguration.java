@@ -6,6 +6,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,6 +18,8 @@ import org.springframework.integration.support.locks.LockRegistry;
 public class LocksAutoConfiguration {
 
     private static final Duration DEFAULT_TTL = Duration.ofSeconds(15);
+    private static final String SINCE_INTEGRATION_7 =
+            "org.springframework.integration.support.locks.DistributedLock";
 
     /// Called by Spring.
     public LocksAutoConfiguration() {}
@@ -28,13 +31,27 @@ public class LocksAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(LockRegistry.class)
+    @ConditionalOnClass(name = SINCE_INTEGRATION_7)
     static class OfIntegration {
 
         @Bean
         @ConditionalOnMissingBean(LockRegistry.class)
         StoreLockRegistry concordLockRegistry(Store store, Environment environment) {
             return new StoreLockRegistry(store, ttl(environment));
+        }
+    }
+
+    /// Spring cannot inspect a [StoreLockRegistry] where `LockRegistry` has no type parameter.
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(LockRegistry.class)
+    @ConditionalOnMissingClass(SINCE_INTEGRATION_7)
+    static class OfIntegration6 {
+
+        @Bean
+        @ConditionalOnMissingBean
+        @SuppressWarnings({"rawtypes", "UnnecessaryMethodReference"})
+        LockRegistry concordLockRegistry(Store store, Environment environment) {
+            return new StoreLockRegistry(store, ttl(environment))::obtain;
         }
     }
 

@@ -1,6 +1,5 @@
 package concord.spring;
 
-import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Store;
 import concord.core.spi.MemberDiscovery;
@@ -22,7 +21,7 @@ import org.springframework.scheduling.TaskScheduler;
 /// defined. Its settings are the `concord.*` properties. Spring closes it after the beans that
 /// depend on it.
 @AutoConfiguration(after = ClientAutoConfiguration.class)
-@ConditionalOnMissingBean({Store.class, Client.class})
+@ConditionalOnMissingBean(value = Store.class, type = OnClientProperties.CLIENT_CLASS)
 public class MemberAutoConfiguration {
 
     /// Called by Spring.

@@ -3,6 +3,7 @@ package concord.spring;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Setting;
@@ -45,6 +46,7 @@ final class MemberProperties {
                             "locks.ttl",
                             "leader.enabled",
                             "leader.role",
+                            "config.skip",
                             "config.timeout")
                     .map(MemberProperties::name)
                     .toList();
@@ -74,6 +76,13 @@ final class MemberProperties {
 
     private static Concord durable(
             Settings settings, List<Observer> observers, Optional<MemberDiscovery> discovery) {
+        if (!ClusterSettings.isStandalone(settings)) {
+            System.getLogger("concord")
+                    .log(
+                            INFO,
+                            "This instance is a member of a cluster, and waits for the others that concord.cluster describes."
+                                    + " To run it alone during development, add --concord.in-memory=true");
+        }
         try {
             return discovery
                     .map(it -> Concord.open(settings, observers, it))

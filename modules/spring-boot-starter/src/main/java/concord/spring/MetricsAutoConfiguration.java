@@ -11,25 +11,37 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/// Auto-configures Micrometer metrics for the latency and size of an embedded member. Remote
-/// servers expose their own metrics.
+/// Auto-configures Micrometer metrics for the latency and size of an embedded member, and for
+/// refused configuration. Remote servers expose their own metrics.
 @AutoConfiguration(
         after = MemberAutoConfiguration.class,
-        afterName =
-                "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
+        afterName = {
+            "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
+        })
 @ConditionalOnClass(MeterRegistry.class)
-@ConditionalOnBean({MeterRegistry.class, Concord.class})
+@ConditionalOnBean(MeterRegistry.class)
 public class MetricsAutoConfiguration {
 
     /// Called by Spring.
     public MetricsAutoConfiguration() {}
 
     @Bean
+    @ConditionalOnBean(ConfigFollower.class)
+    MeterBinder concordConfigGauge(ConfigFollower config) {
+        return Gauge.builder("concord.config.refused", config, it -> it.refused().size())
+                        .description("Keys of the imported configuration whose change is refused.")
+                ::register;
+    }
+
+    @Bean
+    @ConditionalOnBean(Concord.class)
     Observer concordTimers(MeterRegistry meters) {
         return new Timers(meters);
     }
 
     @Bean
+    @ConditionalOnBean(Concord.class)
     MeterBinder concordGauges(Concord concord) {
         return meters -> {
             gauge(

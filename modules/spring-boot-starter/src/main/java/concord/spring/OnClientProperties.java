@@ -1,5 +1,6 @@
 package concord.spring;
 
+import concord.core.ConcordException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -7,10 +8,13 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /// Matches if any `concord.client` property is set, even a misspelled one. Falling back to an
 /// embedded member would give each instance a store of its own, without mutual exclusion.
 final class OnClientProperties implements Condition {
+
+    static final String CLIENT_CLASS = "concord.client.Client";
 
     private static final ConfigurationPropertyName CLIENT =
             ConfigurationPropertyName.of(ClientProperties.PREFIX);
@@ -25,10 +29,19 @@ final class OnClientProperties implements Condition {
     }
 
     static boolean areSet(Environment environment) {
-        return Stream.concat(
-                        PropertyNames.withoutVariables(environment),
-                        PropertyNames.ofVariables(environment).filter(name -> !isServiceLink(name)))
-                .anyMatch(name -> PropertyNames.isWithin(CLIENT, name));
+        boolean areSet =
+                Stream.concat(
+                                PropertyNames.withoutVariables(environment),
+                                PropertyNames.ofVariables(environment)
+                                        .filter(name -> !isServiceLink(name)))
+                        .anyMatch(name -> PropertyNames.isWithin(CLIENT, name));
+        if (areSet
+                && !ClassUtils.isPresent(CLIENT_CLASS, OnClientProperties.class.getClassLoader())) {
+            throw new ConcordException.InvalidRequest(
+                    "a concord.client property is set, but the client is not on the class path;"
+                            + " remove the exclusion of concord-client-all, or remove the property to embed a member");
+        }
+        return areSet;
     }
 
     private static boolean isServiceLink(ConfigurationPropertyName name) {

@@ -9,7 +9,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityState;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 import org.springframework.context.annotation.Bean;
 
@@ -36,12 +35,11 @@ public class ReadinessAutoConfiguration {
     @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")
     ReadinessStateHealthIndicator readinessStateHealthIndicator(
             ApplicationAvailability availability, Concord concord) {
+        Readiness member = new Readiness(concord);
         return new ReadinessStateHealthIndicator(availability) {
             @Override
             protected AvailabilityState getState(ApplicationAvailability application) {
-                return concord.status().ready()
-                        ? application.getReadinessState()
-                        : ReadinessState.REFUSING_TRAFFIC;
+                return member.state(application);
             }
         };
     }

@@ -12,10 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /// Starts real applications with every auto-configuration, and closes them after each test.
 final class Applications implements AfterEachCallback {
@@ -29,10 +33,17 @@ final class Applications implements AfterEachCallback {
 
     /// @param properties separated by spaces
     ConfigurableApplicationContext start(String properties, Class<?>... beans) {
+        return start(properties, context -> {}, beans);
+    }
+
+    ConfigurableApplicationContext start(
+            String properties, ApplicationContextInitializer<?> first, Class<?>... beans) {
         var context =
                 new SpringApplicationBuilder(beans)
                         .sources(Everything.class)
+                        .initializers(first)
                         .properties("spring.main.banner-mode=off", "spring.application.name=shop")
+                        .web(WebApplicationType.NONE)
                         .registerShutdownHook(false)
                         .run(
                                 Stream.of(properties.split(" ", -1))
@@ -48,6 +59,14 @@ final class Applications implements AfterEachCallback {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .map(Throwable::getMessage)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /// Reads `/actuator/health/PATH` without naming its types, which differ in Spring Boot 3.
+    static String health(ApplicationContext context, String path, String field) {
+        return String.valueOf(
+                new SpelExpressionParser()
+                        .parseExpression("healthForPath('" + path + "')." + field)
+                        .getValue(context.getBean("healthEndpoint")));
     }
 
     /// Opens a server, for [#client].

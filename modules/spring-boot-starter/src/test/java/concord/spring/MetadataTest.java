@@ -101,6 +101,12 @@ class MetadataTest {
                 time,
                 "How long the start waits for the configuration that it imports.",
                 "1m");
+        add(
+                all,
+                "concord.config.skip",
+                "java.util.List<java.lang.String>",
+                "Imported values to leave out, each as NAME@REVISION, as a failed start names them.",
+                "");
         add(all, "concord.cache.ttl", time, "How long entries of Spring's cache live.", "");
         Settings.known()
                 .forEach(setting ->

@@ -29,14 +29,31 @@ public final class ConfigValues {
 
     static final ConfigValues NONE = new ConfigValues(List.of());
 
-    /// A JSON value under its name.
-    record Named(String name, Value value) {}
+    /// The value of one key.
+    ///
+    /// @param prefix the prefix under which the key was found
+    /// @param name the rest of the key
+    /// @param value its value, as JSON
+    /// @param revision the revision that wrote it
+    public record Named(String prefix, String name, Value value, long revision) {
+
+        /// Returns the whole key.
+        public String key() {
+            return prefix + name;
+        }
+    }
 
     /// From the lowest precedence to the highest.
     private final List<Named> all;
 
-    ConfigValues(List<Named> all) {
+    /// Combines keys, which are given from the lowest precedence to the highest.
+    public ConfigValues(List<Named> all) {
         this.all = List.copyOf(all);
+    }
+
+    /// Returns the keys, from the lowest precedence to the highest.
+    public List<Named> keys() {
+        return all;
     }
 
     /// Returns the JSON value of each name, from the last prefix that has it.

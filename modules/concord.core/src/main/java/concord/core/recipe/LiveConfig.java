@@ -63,6 +63,9 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     private volatile long revision;
     private volatile boolean closed;
 
+    /// The revision of the last values that fit.
+    private long accepted;
+
     private record Read(long revision, ConfigValues values) {}
 
     private LiveConfig(
@@ -72,6 +75,7 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
         this.prefixes = prefixes;
         this.current = view.apply(first.values());
         this.revision = first.revision();
+        this.accepted = revision;
         for (String prefix : prefixes) {
             followers.add(Background.thread("concord-config " + prefix, () -> watch(prefix)));
         }
@@ -178,12 +182,19 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
         try {
             next = view.apply(values);
         } catch (RuntimeException | Error e) {
+            // The exception's message may quote a value, and that may be a secret.
+            List<String> written =
+                    values.keys().stream()
+                            .filter(it -> it.revision() > accepted)
+                            .map(Named::name)
+                            .toList();
             LOG.log(
                     WARNING,
-                    "%s at revision %d is refused: %s. The last values apply until it is corrected."
-                            .formatted(prefixes, revision, e.getMessage()));
+                    "%s at revision %d is refused: the conversion threw %s after a change of %s. The last values apply until it is corrected."
+                            .formatted(prefixes, revision, e.getClass().getSimpleName(), written));
             return;
         }
+        accepted = revision;
         if (!closed && !next.equals(current)) {
             current = next;
             List.copyOf(listeners).forEach(this::tell);
@@ -216,7 +227,7 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     private static Optional<Named> named(String prefix, Entry entry) {
         try {
             String name = text(ByteBuffer.wrap(entry.key().bytes())).substring(prefix.length());
-            return Optional.of(new Named(name, json(entry.value())));
+            return Optional.of(new Named(prefix, name, json(entry.value()), entry.modRevision()));
         } catch (CharacterCodingException e) {
             LOG.log(WARNING, "'" + entry.key() + "' is ignored: its key or value is not UTF-8.");
             return Optional.empty();

@@ -11,6 +11,7 @@ import concord.core.Settings;
 import concord.core.Store;
 import concord.image.Image;
 import concord.testkit.Await;
+import concord.testkit.FreePorts;
 import concord.testkit.JavaExample;
 import concord.testkit.ShellExample;
 import java.io.IOException;
@@ -33,12 +34,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Builds the sample applications outside the checkout, from the published jars and poms and an
 /// empty local repository, and runs them on the JDK in `JAVA21_HOME`.
 @Tag("long")
 @Timeout(600)
 @Tag("system")
+@Tag("packaging")
 class SamplesIT {
 
     private static final String COUNTED = "\"COUNT\",\"value\":[1-9]";
@@ -239,6 +243,34 @@ class SamplesIT {
         try (Tutorial tutorial = new Tutorial(directory.resolve("tutorial"))) {
             tutorial.follow(Image.ROOT.resolve("docs/spring-boot.md"), SamplesIT::run);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.5.16", "4.2.0"})
+    void theStarterWithoutItsClientAddsAtMost20Megabytes(String boot) throws Exception {
+        Path project = copy("tests/bench/spring", "boot-" + boot);
+        run(
+                "mvn -q package -Dboot=%s && mvn -q package -Pconcord -Dboot=%s"
+                        .formatted(boot, boot),
+                project);
+        long added =
+                Files.size(project.resolve("target/embedding.jar"))
+                        - Files.size(project.resolve("target/plain.jar"));
+        assertTrue(added <= 20_000_000, () -> added + " bytes");
+
+        String printed =
+                run(
+                        """
+                        port=%d
+                        java -jar target/embedding.jar --server.address=127.0.0.1 --server.port=$port \\
+                          --spring.config.import=concord: --management.endpoints.web.exposure.include='*' &
+                        curl -sf --retry 100 --retry-delay 1 --retry-all-errors -o /dev/null 127.0.0.1:$port/actuator/health
+                        curl -s "127.0.0.1:$port/actuator/{concord,metrics}"
+                        kill $!; wait
+                        """
+                                .formatted(FreePorts.find(1).getFirst()),
+                        project);
+        assertContains("\"role\":\"leader\".*concord.config.refused.*concord.keys", printed);
     }
 
     private static Shop withRole(String role, ShopDeployment shops) {

@@ -1,0 +1,74 @@
+package concord.spring;
+
+import concord.core.recipe.ConfigValues.Named;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySources;
+import org.springframework.util.PropertyPlaceholderHelper;
+
+/// Names the keys that have failed a start. It precedes Spring's analyzers, which quote the value.
+@Order(Ordered.HIGHEST_PRECEDENCE)
+record ConfigFailure(Environment environment) implements FailureAnalyzer {
+
+    @Override
+    public @Nullable FailureAnalysis analyze(Throwable failure) {
+        ConfigRefusal refusal = ConfigRefusal.cause(failure, ConfigRefusal.class);
+        BindException bind = ConfigRefusal.cause(failure, BindException.class);
+        List<Named> keys = bind == null ? List.of() : keysBehind("${" + bind.getName() + "}");
+        if (!keys.isEmpty()) {
+            refusal = new ConfigRefusal(ConfigRefusal.reason(failure), keys);
+        } else if (refusal == null && sources().get(ConfigSource.NAME) instanceof ConfigSource it) {
+            it.keys.stream().max(Comparator.comparingLong(Named::revision)).ifPresent(this::hint);
+        }
+        return refusal == null ? null : new FailureAnalysis(refusal.getMessage(), null, refusal);
+    }
+
+    /// Uses Spring's log, since its bridge from the JDK's is already removed.
+    private void hint(Named newest) {
+        String hint = "The start has failed. Is the newest imported key the cause? ";
+        LogFactory.getLog("concord").warn(hint + ConfigRefusal.wayOut(List.of(newest)));
+    }
+
+    /// The keys whose values the placeholders of a text use, directly or through other properties.
+    List<Named> keysBehind(String text) {
+        Set<ConfigurationPropertyName> used = new HashSet<>();
+        new PropertyPlaceholderHelper("${", "}", ":", '\\', true)
+                .replacePlaceholders(text, it -> used.add(PropertyNames.parse(it)) ? raw(it) : "");
+        Set<Named> keys = new LinkedHashSet<>();
+        if (sources().get(ConfigSource.NAME) instanceof ConfigSource source) {
+            source.owners.forEach((property, key) -> {
+                ConfigurationPropertyName name = PropertyNames.parse(property);
+                if (used.stream().anyMatch(it -> PropertyNames.isWithin(it, name))
+                        && Objects.equals(source.getProperty(property), raw(property))) {
+                    keys.add(key);
+                }
+            });
+        }
+        return List.copyOf(keys);
+    }
+
+    /// A property's value, with its placeholders unresolved.
+    private @Nullable String raw(String name) {
+        var values = sources().stream().flatMap(it -> Stream.ofNullable(it.getProperty(name)));
+        return values.findFirst().map(Object::toString).orElse(null);
+    }
+
+    private PropertySources sources() {
+        return ((ConfigurableEnvironment) environment).getPropertySources();
+    }
+}

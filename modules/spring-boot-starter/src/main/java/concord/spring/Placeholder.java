@@ -1,0 +1,99 @@
+package concord.spring;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.beans.factory.support.AutowireCandidateResolver;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.MethodParameter;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.IntervalTask;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.ReflectionUtils.FieldCallback;
+
+/// A `@Value` or `@Scheduled` annotation, whose placeholders Spring resolves when it creates a
+/// bean.
+///
+/// @param text has the placeholders
+/// @param need says what they must give
+/// @param use lets Spring resolve them with the properties of a factory, and throws if they do not
+///   fit
+record Placeholder(String text, String need, Consumer<DefaultListableBeanFactory> use) {
+
+    /// Finds the annotations of a bean.
+    static List<Placeholder> of(String bean, DefaultListableBeanFactory beans) {
+        List<DependencyDescriptor> targets = new ArrayList<>();
+        List<Placeholder> found = new ArrayList<>();
+        Class<?> type = Objects.requireNonNullElse(beans.getType(bean, false), Object.class);
+        var definition = (RootBeanDefinition) beans.getMergedBeanDefinition(bean);
+        try {
+            Method factory = definition.getResolvedFactoryMethod();
+            Executable[] constructors = ClassUtils.getUserClass(type).getDeclaredConstructors();
+            Executable[] creators = factory != null ? new Executable[] {factory} : constructors;
+            Stream.of(creators).forEach(it -> addParameters(it, creators.length == 1, targets));
+            FieldCallback addField = it -> targets.add(new DependencyDescriptor(it, true));
+            ReflectionUtils.doWithFields(type, addField, ReflectionUtils.COPYABLE_FIELDS);
+            for (Method method : ReflectionUtils.getAllDeclaredMethods(type)) {
+                addParameters(method, method.isAnnotationPresent(Value.class), targets);
+                String need = "the properties of " + method.getName() + " must give a schedule";
+                for (Scheduled job : method.getAnnotationsByType(Scheduled.class)) {
+                    found.add(new Placeholder("" + job, need, it -> new Jobs().check(job, it)));
+                }
+            }
+        } catch (LinkageError | IllegalStateException e) {
+            // The class names an optional library that is absent.
+        }
+        AutowireCandidateResolver annotations = beans.getAutowireCandidateResolver();
+        for (DependencyDescriptor target : targets) {
+            if (annotations.getSuggestedValue(target) instanceof String text) {
+                String need = text + " must give " + target.getResolvableType();
+                found.add(new Placeholder(text, need, it -> it.resolveDependency(target, bean)));
+            }
+        }
+        return found;
+    }
+
+    private static void addParameters(Executable of, boolean used, List<DependencyDescriptor> to) {
+        if (used || of.isAnnotationPresent(Autowired.class)) {
+            for (var parameter : of.getParameters()) {
+                to.add(new DependencyDescriptor(MethodParameter.forParameter(parameter), true));
+            }
+        }
+    }
+
+    boolean fits(DefaultListableBeanFactory beans) {
+        try {
+            use.accept(beans);
+            return true;
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
+    /// Spring's own parser of schedules. It has no scheduler, so nothing runs.
+    private static final class Jobs extends ScheduledAnnotationBeanPostProcessor {
+
+        void check(Scheduled job, DefaultListableBeanFactory beans) {
+            setEmbeddedValueResolver(new EmbeddedValueResolver(beans));
+            processScheduled(job, ClassUtils.getMethod(Object.class, "toString"), this);
+            for (ScheduledTask it : getScheduledTasks()) {
+                if (it.getTask() instanceof IntervalTask task) {
+                    Assert.isTrue(task.getIntervalDuration().isPositive(), "no period");
+                }
+            }
+        }
+    }
+}

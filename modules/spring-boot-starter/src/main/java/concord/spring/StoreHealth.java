@@ -1,0 +1,28 @@
+package concord.spring;
+
+import concord.core.Status;
+import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
+
+/// The result of a health indicator, free of the types that differ between Spring Boot 3 and 4.
+record StoreHealth(boolean isUp, Map<String, Object> details) {
+
+    /// Refused configuration leaves it up: every instance has the same, and a restart would fail.
+    static StoreHealth of(BeanFactory beans) {
+        ClusterView view = ClusterView.of(beans);
+        Status status = view.status().get();
+        Map<String, Object> details = ClusterView.details(status, view.quorum().get());
+        beans.getBeanProvider(PrivateLocks.class)
+                .ifAvailable(
+                        it -> it.warning().ifPresent(warning -> details.put("warning", warning)));
+        ConfigFollower config = beans.getBeanProvider(ConfigFollower.class).getIfAvailable();
+        if (config != null && !config.refused().isEmpty()) {
+            details.put("refusedConfig", config.refused());
+        }
+        return new StoreHealth(status.ready(), details);
+    }
+
+    String status() {
+        return isUp ? "UP" : "OUT_OF_SERVICE";
+    }
+}

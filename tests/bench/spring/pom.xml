@@ -1,0 +1,61 @@
+<!-- An empty Spring Boot service. `-Pconcord` embeds a member, and `-Dboot=` selects the version. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>empty</artifactId>
+  <version>1</version>
+
+  <properties>
+    <boot>4.2.0</boot>
+    <jar>plain</jar>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <maven.compiler.source>21</maven.compiler.source>
+    <maven.compiler.target>21</maven.compiler.target>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>${boot}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <finalName>${jar}</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <version>4.2.0</version>
+        <executions><execution><goals><goal>repackage</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>concord</id>
+      <properties><jar>embedding</jar></properties>
+      <dependencies>
+        <dependency>
+          <groupId>dev.concord</groupId>
+          <artifactId>concord-spring-boot-starter</artifactId>
+          <version>0.2.0</version>
+          <exclusions>
+            <exclusion><groupId>dev.concord</groupId><artifactId>concord-client-all</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
