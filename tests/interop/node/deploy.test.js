@@ -14,7 +14,7 @@ const deploy = join(here, '..', '..', '..', 'deploy');
 const folder = mkdtempSync(join(here, 'checked-'));
 after(() => rmSync(folder, { recursive: true }));
 
-const FILES = ['concord.yaml', 'autopilot.yaml'];
+const FILES = ['concord.yaml', 'autopilot.yaml', 'application.yaml'];
 const workload = (objects) => objects.find(({ kind }) => kind === 'StatefulSet' || kind === 'Deployment');
 
 function manifests(file = FILES[0]) {
@@ -115,7 +115,7 @@ test('every variable of the containers is a setting', () => {
   names.push(...Object.keys(compose().services.concord.environment), ...dockerfile.match(/CONCORD_\w+/g));
   const settings = [...page.matchAll(/^\| `([a-z.-]+)` \|/gm)];
   const variables = settings.map(([, setting]) => `CONCORD_${setting.toUpperCase().replace(/[.-]/g, '_')}`);
-  names.forEach((name) => assert.ok(variables.includes(name) || page.includes(`\`${name}\``), name));
+  names.filter((name) => name.startsWith('CONCORD')).forEach((name) => assert.ok(variables.includes(name) || page.includes(`\`${name}\``), name));
 });
 
 test('a linter finds nothing in the Dockerfile', () => {

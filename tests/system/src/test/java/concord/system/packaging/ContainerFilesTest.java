@@ -48,7 +48,12 @@ class ContainerFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"deploy/kubernetes/autopilot.yaml", "deploy/docker/compose.yaml"})
+    @ValueSource(
+            strings = {
+                "deploy/kubernetes/autopilot.yaml",
+                "deploy/kubernetes/application.yaml",
+                "deploy/docker/compose.yaml"
+            })
     void instancesThatComeAndGoHaveTheSettingsOfTheManual(String file) throws IOException {
         Map<String, String> variables = variables(file);
         Map<String, String> texts = new HashMap<>();

@@ -1,0 +1,157 @@
+# A Spring Boot application that embeds Concord, with Actuator. Replace the name "shop" and the image.
+# The data lives only as long as a majority of the voters does. Create the secret, then apply this file:
+#   kubectl create secret generic shop --from-literal=cluster-secret="$(openssl rand -hex 32)"
+#   kubectl apply -f deploy/kubernetes/application.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  selector: {app.kubernetes.io/name: shop}
+  ports:
+    - {name: http, port: 8080, targetPort: http}
+---
+# This name resolves to all members, ready or not. They use it to discover each other.
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-headless
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: shop}
+  ports:
+    - {name: raft, port: 7000, targetPort: raft}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+automountServiceAccountToken: false
+---
+# Nodes are drained one pod at a time, so that a majority stays.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: shop}
+---
+# HTTP is open to clients, Raft only to members.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: shop}
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - {protocol: TCP, port: http}
+    - from:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: shop}
+      ports:
+        - {protocol: TCP, port: raft}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  replicas: 3
+  # An old pod stops only when a new one has caught up and can take its vote.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector:
+    matchLabels: {app.kubernetes.io/name: shop}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: shop}
+    spec:
+      serviceAccountName: shop
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      # 5 s before the stop, 30 s for Spring's graceful shutdown, and 25 s to leave the cluster and exit.
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      # A node that fails with two of the three voters takes the majority with it. Use DoNotSchedule
+      # if there are at least three nodes.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
+          matchLabelKeys: [pod-template-hash]
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: shop}
+      containers:
+        - name: shop
+          image: shop:1
+          ports:
+            - {name: http, containerPort: 8080}
+            - {name: raft, containerPort: 7000}
+          env:
+            - {name: CONCORD_CLUSTER_AUTOPILOT, value: "true"}
+            - {name: CONCORD_CLUSTER_DISCOVERY, value: dns}
+            - {name: CONCORD_CLUSTER_DNS_NAME, value: shop-headless}
+            - {name: CONCORD_CLUSTER_BOOTSTRAP_EXPECT, value: "3"}
+            - {name: CONCORD_CLUSTER_LEAVE_ON_STOP, value: "true"}
+            - name: CONCORD_CLUSTER_ZONE
+              valueFrom:
+                fieldRef: {fieldPath: spec.nodeName}
+            - name: CONCORD_CLUSTER_SECRET
+              valueFrom:
+                secretKeyRef: {name: shop, key: cluster-secret}
+            - {name: CONCORD_DATA_DIR, value: /data}
+            - {name: SERVER_ADDRESS, value: 0.0.0.0}
+          # The pod keeps answering while it is removed from the service. Otherwise clients that
+          # are still routed to it would be refused.
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}
+          # The application opens HTTP when its member has a cluster. A restart does not help it to
+          # form or join one, so the probe allows a day.
+          startupProbe:
+            tcpSocket: {port: http}
+            periodSeconds: 1
+            failureThreshold: 86400
+          # Concord is no part of liveness: a restart does not bring a majority back.
+          livenessProbe:
+            httpGet: {path: /actuator/health/liveness, port: http}
+            periodSeconds: 10
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /actuator/health/readiness, port: http}
+            periodSeconds: 2
+          resources:
+            requests: {cpu: 500m, memory: 1Gi, ephemeral-storage: 2Gi}
+            limits: {memory: 1Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: data
+          emptyDir: {}
+        - name: tmp
+          emptyDir: {sizeLimit: 64Mi}
