@@ -75,7 +75,7 @@ class OwnLibrariesIT {
                                         GetRequest.newBuilder()
                                                 .setKey(ByteString.copyFromUtf8("key"))
                                                 .build());
-                IO.println(reply.toByteString().toStringUtf8().contains("hello") ? "works" : reply);
+                IO.println(reply.toString().contains("hello") ? "works" : reply);
                 channel.shutdownNow();
             } catch (ConcordException.OpenFailed e) {
                 IO.println(e.getMessage());
