@@ -102,6 +102,8 @@ public final class ConcordFeatureProvider extends EventProvider {
             LiveConfig<?> again = follow();
             emitProviderReady(ProviderEventDetails.builder().build());
             return again;
+        } catch (ConcordException.Overloaded e) {
+            return live; // the store has answered, and the watch goes on
         } catch (ConcordException e) {
             if (Thread.currentThread().isInterrupted()) {
                 return live; // a shutdown, not an outage

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Delete;
 import concord.core.Put;
 import concord.core.Store;
@@ -17,11 +18,15 @@ import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import dev.openfeature.sdk.ProviderState;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +107,27 @@ class ConcordFeatureProviderTest {
         assertEquals(List.of("new", "old"), changes.take());
         assertTrue(flags.getBooleanValue("new", false));
         assertFalse(flags.getBooleanValue("old", false));
+    }
+
+    @Test
+    void aStoreThatRefusesAProbeForItsLoadIsNoOutage() {
+        AtomicBoolean overloaded = new AtomicBoolean();
+        AtomicInteger refused = new AtomicInteger();
+        InvocationHandler busy =
+                (_, method, arguments) -> {
+                    if (overloaded.get() && method.getName().equals("reading")) {
+                        refused.incrementAndGet();
+                        throw new ConcordException.Overloaded("expected by the test");
+                    }
+                    return method.invoke(store, arguments);
+                };
+        Class<?>[] type = {Store.class};
+        Store limited = (Store) Proxy.newProxyInstance(Store.class.getClassLoader(), type, busy);
+        api.setProviderAndWait(new ConcordFeatureProvider(limited, "flags/"));
+
+        overloaded.set(true);
+        Await.until("the probe after a refused one", () -> refused.get() > 1);
+        assertEquals(ProviderState.READY, api.getClient().getProviderState());
     }
 
     @Test
