@@ -18,8 +18,10 @@ final class ConfigChanges {
     private final List<Set<String>> waiting = new ArrayList<>();
     private Map<String, Named> seen;
 
-    ConfigChanges(List<Named> applied) {
+    /// @param incomplete the keys that the start has applied only in part
+    ConfigChanges(List<Named> applied, Set<String> incomplete) {
         this.seen = byKey(applied);
+        incomplete.forEach(key -> waiting.add(Set.of(key)));
     }
 
     static Map<String, Named> byKey(List<Named> keys) {

@@ -81,11 +81,11 @@ final class ConfigFollower implements SmartLifecycle {
         var skip = Binder.get(environment).bind(ConfigRefusal.SKIP, Bindable.setOf(String.class));
         this.skipped = skip.orElseGet(Set::of);
         List<Named> used = new ArrayList<>(config.get());
-        used.removeIf(it -> skipped.contains(ConfigRefusal.id(it)) || LogLevels.isInvalid(it));
+        used.removeIf(it -> skipped.contains(ConfigRefusal.id(it)));
         this.applied = new ConfigSource(used, prefixes, environment);
         environment.getPropertySources().addAfter(mark, applied);
 
-        this.changes = new ConfigChanges(applied.keys);
+        this.changes = new ConfigChanges(applied.keys, applied.invalidLevels.keySet());
         context.getBeanFactory().addBeanPostProcessor(trial);
     }
 
@@ -171,6 +171,11 @@ final class ConfigFollower implements SmartLifecycle {
         ConfigSource last = applied;
         try {
             var next = new ConfigSource(values.values(), prefixes, context.getEnvironment());
+            for (String key : keys) {
+                if (next.invalidLevels.containsKey(key)) {
+                    return Optional.of(next.invalidLevels.get(key) + " is not a log level");
+                }
+            }
             Set<String> changed = next.difference(last);
             trial.check(next, changed);
             apply(next);

@@ -7,6 +7,7 @@ import concord.core.recipe.ConfigValues.Named;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,10 @@ final class ConfigSource extends MapPropertySource {
     /// The key that decides each property.
     final Map<String, Named> owners = new LinkedHashMap<>();
 
+    /// The keys with an invalid log level, each with that property. It is left out, since it is not
+    /// worth a failed start.
+    final Map<String, String> invalidLevels = new HashMap<>();
+
     /// @throws ConfigRefusal if a document is invalid
     ConfigSource(Collection<Named> keys, List<String> prefixes, Environment environment) {
         super(NAME, new LinkedHashMap<>());
@@ -42,12 +47,25 @@ final class ConfigSource extends MapPropertySource {
                 Comparator.comparingInt((Named it) -> prefixes.indexOf(it.prefix()))
                         .thenComparing(it -> it.name().equals(YamlDocument.KEY) ? "" : it.name()));
         List<Named> parsed = new ArrayList<>();
+        Map<String, String> lastValid = new HashMap<>();
         for (Named key : this.keys) {
             Named read = YamlDocument.read(key, environment);
             parsed.add(read);
-            new ConfigValues(List.of(read)).properties().forEach((it, text) -> owners.put(it, key));
+            new ConfigValues(List.of(read))
+                    .properties()
+                    .forEach((property, text) -> {
+                        if (LogLevels.accepts(property, text)) {
+                            owners.put(property, key);
+                            lastValid.put(property, text);
+                        } else {
+                            invalidLevels.put(key.key(), property);
+                        }
+                    });
         }
-        source.putAll(properties(new ConfigValues(parsed)));
+        Map<String, String> properties = new LinkedHashMap<>(new ConfigValues(parsed).properties());
+        properties.keySet().retainAll(lastValid.keySet());
+        properties.replaceAll(lastValid::getOrDefault);
+        source.putAll(usable(properties));
     }
 
     /// The properties that differ in another source.
@@ -59,8 +77,7 @@ final class ConfigSource extends MapPropertySource {
 
     /// Leaves out Concord's own properties, which have opened the store already, and all but the
     /// last spelling of a name, since Spring would not prefer that one.
-    private static Map<String, String> properties(ConfigValues values) {
-        Map<String, String> properties = new LinkedHashMap<>(values.properties());
+    private static Map<String, String> usable(Map<String, String> properties) {
         Set<List<Object>> seen = new HashSet<>();
         for (String text : List.copyOf(properties.keySet()).reversed()) {
             ConfigurationPropertyName name = PropertyNames.parse(text);

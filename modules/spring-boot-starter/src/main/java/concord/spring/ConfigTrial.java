@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.boot.context.properties.ConstructorBound;
 import org.springframework.boot.context.properties.bind.BindMethod;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -68,7 +69,7 @@ final class ConfigTrial implements InstantiationAwareBeanPostProcessor {
         sources.replace(ConfigSource.NAME, next);
         ConfigurableEnvironment trial = new AbstractEnvironment(sources) {};
         ConfigurationPropertySources.attach(trial);
-        LogLevels.of(trial);
+        LogLevels.of(Binder.get(trial));
         List<ConfigurationPropertyName> affected = affected(changed, sources);
         for (String bean : beans.getBeanDefinitionNames()) {
             for (Placeholder it : placeholders(bean)) {

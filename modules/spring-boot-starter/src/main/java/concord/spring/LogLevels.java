@@ -2,18 +2,18 @@ package concord.spring;
 
 import static org.springframework.boot.logging.LoggingSystem.ROOT_LOGGER_NAME;
 
-import concord.core.recipe.ConfigValues.Named;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationContext;
-import org.springframework.core.env.Environment;
 
 /// Lets the loggers follow `logging.level`. Spring set them before the import was read, and Spring
 /// Cloud does not undo a level whose property is gone.
@@ -23,16 +23,21 @@ final class LogLevels {
     private final Map<String, @Nullable LogLevel> originals = new HashMap<>();
 
     /// Reads the levels, and throws if one is invalid.
-    static Map<String, LogLevel> of(Environment environment) {
+    static Map<String, LogLevel> of(Binder properties) {
         var levels = Bindable.mapOf(String.class, LogLevel.class);
-        return Binder.get(environment).bind("logging.level", levels).orElseGet(Map::of);
+        return properties.bind("logging.level", levels).orElseGet(Map::of);
     }
 
-    /// Whether a key holds nothing but an invalid level, which is not worth a failed start.
-    static boolean isInvalid(Named key) {
-        String valid = "(?i)|trace|debug|info|warn|error|fatal|off|false|null|.*\\$\\{.*";
-        return key.name().matches("logging[./]level[./].+")
-                && !key.value().json().asText().strip().matches(valid);
+    /// Whether a property is anything but an invalid level. Only the trial resolves placeholders.
+    static boolean accepts(String property, String text) {
+        try {
+            if (property.startsWith("logging.level.") && !text.contains("${")) {
+                of(new Binder(new MapConfigurationPropertySource(Map.of(property, text))));
+            }
+            return true;
+        } catch (BindException e) {
+            return false;
+        }
     }
 
     void follow(ApplicationContext context, Set<String> changed) {
@@ -42,7 +47,7 @@ final class LogLevels {
         }
         originals.forEach(system::setLogLevel);
         originals.clear();
-        of(context.getEnvironment())
+        of(Binder.get(context.getEnvironment()))
                 .forEach((name, level) -> {
                     String logger = name.equalsIgnoreCase("root") ? ROOT_LOGGER_NAME : name;
                     LoggerConfiguration old = system.getLoggerConfiguration(logger);

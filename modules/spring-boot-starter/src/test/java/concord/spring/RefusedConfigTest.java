@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -264,6 +265,31 @@ class RefusedConfigTest {
         server.store().delete("config/shop/required");
         awaitRefused(context, "required=deleted");
         awaitRefused(context, "logging.level.shop=revision 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"logging", "data"})
+    void anInvalidLevelInADocumentIsAllThatAStartLeavesOut(String name, CapturedOutput log) {
+        Concord server = applications.server();
+        Store store = server.store();
+        Function<String, Object> document =
+                level ->
+                        name.equals("data")
+                                ? "logging.level:\n  wrong: " + level + "\n  right: error"
+                                : Map.of("level", Map.of("wrong", level, "right", "error"));
+        store.put("config/application/logging.level.wrong", "warn");
+        store.put("config/shop/" + name, document.apply(SECRET));
+
+        var context = applications.start(Applications.client(server) + IMPORT);
+        await(context, "logging.level.right", "error");
+        await(context, "logging.level.wrong", "warn");
+        put(context, "sale", true);
+        await(context, "sale", "true");
+        awaitRefused(context, name + "=revision 2: logging.level.wrong");
+
+        put(context, name, document.apply("info"));
+        await(context, "logging.level.wrong", "info");
+        assertFalse(log.getAll().contains(SECRET));
     }
 
     @Test
