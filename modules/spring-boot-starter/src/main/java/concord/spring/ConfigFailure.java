@@ -52,8 +52,9 @@ record ConfigFailure(Environment environment) implements FailureAnalyzer {
         Set<Named> keys = new LinkedHashSet<>();
         if (sources().get(ConfigSource.NAME) instanceof ConfigSource source) {
             source.owners.forEach((property, key) -> {
-                ConfigurationPropertyName name = PropertyNames.parse(property);
-                if (used.stream().anyMatch(it -> PropertyNames.isWithin(it, name))
+                ConfigurationPropertyName name = source.names.get(property);
+                if (name != null
+                        && used.stream().anyMatch(it -> PropertyNames.isWithin(it, name))
                         && Objects.equals(source.getProperty(property), raw(property))) {
                     keys.add(key);
                 }

@@ -177,7 +177,9 @@ final class ConfigFollower implements SmartLifecycle {
                 }
             }
             Set<String> changed = next.difference(last);
-            trial.check(next, changed);
+            if (!changed.isEmpty()) {
+                trial.check(next, changed);
+            }
             apply(next);
             LOG.log(changed.isEmpty() ? DEBUG : INFO, "The configuration has changed: " + changed);
             return Optional.empty();

@@ -35,6 +35,9 @@ final class ConfigSource extends MapPropertySource {
     /// The key that decides each property.
     final Map<String, Named> owners = new LinkedHashMap<>();
 
+    /// The parsed name of each property, since the start compares all with every placeholder.
+    final Map<String, ConfigurationPropertyName> names = new HashMap<>();
+
     /// The keys with an invalid log level, each with that property. It is left out, since it is not
     /// worth a failed start.
     final Map<String, String> invalidLevels = new HashMap<>();
@@ -77,10 +80,10 @@ final class ConfigSource extends MapPropertySource {
 
     /// Leaves out Concord's own properties, which have opened the store already, and all but the
     /// last spelling of a name, since Spring would not prefer that one.
-    private static Map<String, String> usable(Map<String, String> properties) {
+    private Map<String, String> usable(Map<String, String> properties) {
         Set<List<Object>> seen = new HashSet<>();
         for (String text : List.copyOf(properties.keySet()).reversed()) {
-            ConfigurationPropertyName name = PropertyNames.parse(text);
+            ConfigurationPropertyName name = names.computeIfAbsent(text, PropertyNames::parse);
             if (PropertyNames.isWithin(OWN, name)) {
                 LOG.log(
                         WARNING,

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -290,6 +291,32 @@ class RefusedConfigTest {
         put(context, name, document.apply("info"));
         await(context, "logging.level.wrong", "info");
         assertFalse(log.getAll().contains(SECRET));
+    }
+
+    @ConfigurationProperties("local")
+    record Counted(int indirect) {
+        static final AtomicInteger BOUND = new AtomicInteger();
+
+        Counted {
+            BOUND.incrementAndGet();
+        }
+    }
+
+    @EnableConfigurationProperties(Counted.class)
+    static class Counting {}
+
+    @Test
+    void aWriteThatChangesNoPropertyIsNotTried(CapturedOutput log) {
+        Concord server = applications.server();
+        server.store().put("config/shop/sale", true);
+        var context =
+                applications.start(
+                        Applications.client(server) + " logging.level.concord=DEBUG" + IMPORT,
+                        Counting.class);
+        int before = Counted.BOUND.get();
+        put(context, "sale", true);
+        Await.until("the write", () -> log.getAll().contains("has changed: []"));
+        assertEquals(before, Counted.BOUND.get());
     }
 
     @Test
