@@ -5,7 +5,6 @@ import concord.core.ConcordException;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationCall;
-import concord.core.spi.OperationKind;
 import concord.core.spi.OperationObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.Optional;
 
 /// Stands in for the observer beans of a member that opens before they exist. They miss the events
 /// and operations until then.
-final class LateObservers implements Observer, OperationObserver {
+final class LateObservers implements OperationListener {
 
     private volatile List<Observer> all = List.of();
     private volatile List<OperationObserver> ofOperations = List.of();
@@ -52,16 +51,6 @@ final class LateObservers implements Observer, OperationObserver {
     @Override
     public void close() {
         all.forEach(Observer::close);
-    }
-
-    @Override
-    public Optional<OperationObserver> operations() {
-        return Optional.of(this);
-    }
-
-    @Override
-    public boolean hears(OperationKind kind) {
-        return true;
     }
 
     @Override

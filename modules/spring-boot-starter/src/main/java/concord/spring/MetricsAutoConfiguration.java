@@ -44,57 +44,30 @@ public class MetricsAutoConfiguration {
     @ConditionalOnBean(Concord.class)
     MeterBinder concordGauges(Concord concord) {
         return meters -> {
-            gauge(
-                    meters,
-                    concord,
-                    "concord.keys",
-                    "Number of keys in the store.",
-                    it -> it.status().keys());
-            gauge(
-                    meters,
-                    concord,
-                    "concord.bytes",
-                    "Bytes of keys and values.",
-                    it -> it.status().bytes());
-            gauge(
-                    meters,
-                    concord,
-                    "concord.revision",
-                    "The store's revision.",
-                    it -> it.status().revision());
-            gauge(
-                    meters,
-                    concord,
+            Gauges gauges = new Gauges(meters, concord);
+            gauges.add("concord.keys", "Number of keys in the store.", it -> it.status().keys());
+            gauges.add("concord.bytes", "Bytes of keys and values.", it -> it.status().bytes());
+            gauges.add("concord.revision", "The store's revision.", it -> it.status().revision());
+            gauges.add(
                     "concord.ready",
                     "1 while the member serves reads and writes.",
                     it -> it.status().ready() ? 1 : 0);
-            gauge(
-                    meters,
-                    concord,
-                    "concord.voters",
-                    "Members that vote.",
-                    it -> it.quorum().voters().size());
-            gauge(
-                    meters,
-                    concord,
+            gauges.add("concord.voters", "Members that vote.", it -> it.quorum().voters().size());
+            gauges.add(
                     "concord.learners",
                     "Members without a vote.",
                     it -> it.quorum().learners().size());
-            gauge(
-                    meters,
-                    concord,
+            gauges.add(
                     "concord.tolerance",
                     "How many more voters may fail; negative if the majority is lost.",
                     it -> it.quorum().tolerance());
         };
     }
 
-    private static void gauge(
-            MeterRegistry meters,
-            Concord concord,
-            String name,
-            String description,
-            ToDoubleFunction<Concord> value) {
-        Gauge.builder(name, concord, value).description(description).register(meters);
+    private record Gauges(MeterRegistry meters, Concord concord) {
+
+        void add(String name, String description, ToDoubleFunction<Concord> value) {
+            Gauge.builder(name, concord, value).description(description).register(meters);
+        }
     }
 }

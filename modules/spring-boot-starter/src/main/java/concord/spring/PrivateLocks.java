@@ -2,11 +2,9 @@ package concord.spring;
 
 import concord.core.ClusterSettings;
 import concord.core.Key;
-import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationCall;
 import concord.core.spi.OperationKind;
-import concord.core.spi.OperationObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,17 +46,7 @@ final class PrivateLocks {
                 : Optional.of(new Puts());
     }
 
-    private final class Puts implements Observer, OperationObserver {
-
-        @Override
-        public void on(Event event) {
-            // a lock is taken by an operation
-        }
-
-        @Override
-        public Optional<OperationObserver> operations() {
-            return Optional.of(this);
-        }
+    private final class Puts implements OperationListener {
 
         @Override
         public boolean hears(OperationKind kind) {

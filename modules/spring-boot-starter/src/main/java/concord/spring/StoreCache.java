@@ -8,8 +8,6 @@ import concord.core.Put;
 import concord.core.Query;
 import concord.core.Store;
 import concord.core.Value;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -216,18 +214,16 @@ final class StoreCache extends AbstractValueAdaptingCache {
     }
 
     private Value serialized(@Nullable Object value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            serializer.serialize(toStoreValue(value), bytes);
+            return Value.raw(serializer.serializeToByteArray(toStoreValue(value)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Value.raw(bytes.toByteArray());
     }
 
     private Object read(Entry entry) {
         try {
-            return serializer.deserialize(new ByteArrayInputStream(entry.value().bytes()));
+            return serializer.deserializeFromByteArray(entry.value().bytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,19 +1,15 @@
 package concord.spring;
 
-import concord.core.spi.Event;
-import concord.core.spi.Observer;
 import concord.core.spi.OperationCall;
 import concord.core.spi.OperationKind;
-import concord.core.spi.OperationObserver;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// `concord.operations`: a timer for each operation and result.
-final class Timers implements Observer, OperationObserver {
+final class Timers implements OperationListener {
 
     private record Ended(OperationKind kind, String result) {}
 
@@ -22,21 +18,6 @@ final class Timers implements Observer, OperationObserver {
 
     Timers(MeterRegistry meters) {
         this.meters = meters;
-    }
-
-    @Override
-    public void on(Event event) {
-        // only operations are timed
-    }
-
-    @Override
-    public Optional<OperationObserver> operations() {
-        return Optional.of(this);
-    }
-
-    @Override
-    public boolean hears(OperationKind kind) {
-        return true;
     }
 
     @Override
