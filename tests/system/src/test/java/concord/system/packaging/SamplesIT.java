@@ -248,11 +248,7 @@ class SamplesIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.5.16", "4.2.0"})
     void theStarterWithoutItsClientAddsAtMost20Megabytes(String boot) throws Exception {
-        Path project = copy("tests/bench/spring", "boot-" + boot);
-        run(
-                "mvn -q package -Dboot=%s && mvn -q package -Pconcord -Dboot=%s"
-                        .formatted(boot, boot),
-                project);
+        Path project = emptyService(boot);
         long added =
                 Files.size(project.resolve("target/embedding.jar"))
                         - Files.size(project.resolve("target/plain.jar"));
@@ -271,6 +267,37 @@ class SamplesIT {
                                 .formatted(FreePorts.find(1).getFirst()),
                         project);
         assertContains("\"role\":\"leader\".*concord.config.refused.*concord.keys", printed);
+    }
+
+    /// [OwnLibrariesIT] has the other libraries and orders.
+    @Test
+    void aSpringBootApplicationWithItsOwnRatisStopsAtItsStartWithTheRemedy() throws Exception {
+        String printed =
+                run(
+                        """
+                        java -Dloader.path="$(ls '%s'/ratis-server-*)" -cp target/embedding.jar \\
+                          org.springframework.boot.loader.launch.PropertiesLauncher \\
+                          --spring.main.web-application-type=none 2>&1 || echo "status $?"
+                        """
+                                .formatted(
+                                        Image.ROOT
+                                                .resolve("tests/system/target/own-libraries")
+                                                .toAbsolutePath()),
+                        emptyService("4.2.0"));
+        assertContains("another Apache Ratis .*ratis-server.* Exclude the org.apache", printed);
+        assertContains("status 1\n$", printed);
+    }
+
+    /// Builds `plain.jar` and `embedding.jar`, once for each version of Spring Boot.
+    private static Path emptyService(String boot) throws Exception {
+        Path project = directory.resolve("boot-" + boot);
+        if (!Files.exists(project)) {
+            run(
+                    "mvn -q package -Dboot=%s && mvn -q package -Pconcord -Dboot=%s"
+                            .formatted(boot, boot),
+                    copy("tests/bench/spring", "boot-" + boot));
+        }
+        return project;
     }
 
     private static Shop withRole(String role, ShopDeployment shops) {
