@@ -125,7 +125,6 @@ public final class RaftEngineProvider implements EngineProvider {
             Machine machine,
             Observer observer,
             Surroundings surroundings) {
-        RatisLibrary.prepare();
         return new ClusterRecovery(settings, lost, machine, observer, surroundings).run();
     }
 }
