@@ -136,6 +136,8 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
         return switch (request) {
             case LeaseRequest.Grant(Duration ttl) -> grant(0, ttl, remote);
             case LeaseRequest.GrantChosen(long id, Duration ttl) -> grant(id, ttl, remote);
+            case LeaseRequest.GrantAndPut grantAndPut ->
+                    throw new IllegalArgumentException("only a local member answers " + request);
             case LeaseRequest.KeepAlive(long id) -> {
                 // Uses the stream for a single request and response.
                 var response =

@@ -22,7 +22,7 @@ import java.util.function.Function;
 /// | 4 | the restore of a backup |
 /// | 5 | range deletes and compares, nested transactions, amends, chosen lease ids, attributes |
 /// | 6 | permits, new histories, bounds on work, predicates and indexes that include raw values |
-/// | 7 | no command; a new history starts below 10^14 |
+/// | 7 | a grant together with a put; a new history starts below 10^14 |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
@@ -33,6 +33,9 @@ public final class Codec {
 
     /// The first format with permits, new histories and bounds on the work of a command.
     public static final int BOUNDED_FORMAT = 6;
+
+    /// The first format with [Command.GrantAndPut].
+    public static final int GRANT_AND_PUT_FORMAT = 7;
 
     /// The oldest format that is read.
     public static final int OLDEST_FORMAT = 1;
@@ -48,6 +51,7 @@ public final class Codec {
     private static final byte GRANT_CHOSEN = 21;
     private static final byte SET_ATTRIBUTE = 22;
     private static final byte CONTINUE_ABOVE = 24;
+    private static final byte GRANT_AND_PUT = 25;
 
     private Codec() {}
 
@@ -106,6 +110,11 @@ public final class Codec {
                 sink.putLong(lease);
                 sink.putLong(ttlMillis);
             }
+            case Command.GrantAndPut(long ttlMillis, Put put) -> {
+                sink.putByte(GRANT_AND_PUT);
+                sink.putLong(ttlMillis);
+                Operations.write(sink, put);
+            }
             case Command.SetAttribute(String name, Attribute next) -> {
                 sink.putByte(SET_ATTRIBUTE);
                 Bytes.write(sink, name);
@@ -155,6 +164,7 @@ public final class Codec {
                             case GRANT -> new Command.Grant(readTtl(source));
                             case GRANT_CHOSEN ->
                                     new Command.GrantChosen(source.getLong(), readTtl(source));
+                            case GRANT_AND_PUT -> readGrantAndPut(source);
                             case SET_ATTRIBUTE -> readSetAttribute(source);
                             case KEEP_ALIVE -> new Command.KeepAlive(source.getLong());
                             case REVOKE -> new Command.Revoke(source.getLong());
@@ -192,6 +202,14 @@ public final class Codec {
             throw new ConcordException.Damaged("a query is not in canonical form");
         }
         return query;
+    }
+
+    private static Command readGrantAndPut(ByteBuffer source) {
+        long ttlMillis = readTtl(source);
+        if (Operations.readMutation(source.get(), source) instanceof Put put) {
+            return new Command.GrantAndPut(ttlMillis, put);
+        }
+        throw new ConcordException.Damaged("a grant is followed by another write than a put");
     }
 
     private static Command readSetAttribute(ByteBuffer source) {

@@ -30,6 +30,7 @@ public sealed interface Command
                 Command.DropIndex,
                 Command.Grant,
                 Command.GrantChosen,
+                Command.GrantAndPut,
                 Command.SetAttribute,
                 Command.KeepAlive,
                 Command.Revoke,
@@ -45,6 +46,7 @@ public sealed interface Command
             case CreateIndex createIndex -> true;
             case Grant grant -> true;
             case GrantChosen grantChosen -> true;
+            case GrantAndPut grantAndPut -> true;
             case Transact(Txn txn) -> addsData(txn);
             case Permitted(var permit, Command command) -> command.addsData();
             // A full store must still record a compaction or the removal of a user.
@@ -97,6 +99,7 @@ public sealed interface Command
         return (this instanceof Write(var mutation) && isFlat(mutation))
                 || this instanceof Grant
                 || this instanceof GrantChosen
+                || (this instanceof GrantAndPut both && isFlat(both.put()))
                 || this instanceof KeepAlive;
     }
 
@@ -150,6 +153,22 @@ public sealed interface Command
 
     /// Grants a lease with a chosen id.
     record GrantChosen(long lease, long ttlMillis) implements Command {}
+
+    /// Grants the lease that a put names, as [GrantChosen] does, and then executes the put.
+    record GrantAndPut(long ttlMillis, Put put) implements Command {
+
+        /// @throws ConcordException.InvalidRequest if the put names no lease
+        public GrantAndPut {
+            if (Writes.lease(put) == 0) {
+                throw new ConcordException.InvalidRequest("the put names no lease to grant");
+            }
+        }
+
+        /// The id of the lease.
+        public long lease() {
+            return Writes.lease(put);
+        }
+    }
 
     /// Sets an attribute if `next` follows its current version.
     record SetAttribute(String name, Attribute next) implements Command {}

@@ -34,6 +34,7 @@ final class Formats {
             case AccessCommand accessCommand -> 3;
             case RestoreCommand restoreCommand -> 4;
             case Command.GrantChosen grantChosen -> 5;
+            case Command.GrantAndPut grantAndPut -> Codec.GRANT_AND_PUT_FORMAT;
             case Command.SetAttribute setAttribute -> 5;
             case Command.ContinueAbove above -> Codec.BOUNDED_FORMAT;
             case Command.Permitted(var permit, Command permitted) ->

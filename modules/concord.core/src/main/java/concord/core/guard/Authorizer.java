@@ -100,6 +100,7 @@ record Authorizer(Handler next, Caller caller) {
             // any key.
             case LeaseRequest.Grant grant -> caller.requireSomewhere(WRITE);
             case LeaseRequest.GrantChosen grantChosen -> caller.requireSomewhere(WRITE);
+            case LeaseRequest.GrantAndPut(var ttl, Put put) -> checkKey(WRITE, put);
             case LeaseRequest.KeepAlive(long id) -> check(WRITE, id, context);
             case LeaseRequest.Revoke(long id) -> check(DELETE, id, context);
             case LeaseRequest.Get get -> caller.requireValid();

@@ -35,6 +35,7 @@ enum Enforcement {
             case IndexRequest.Drop drop -> WRITE;
             case LeaseRequest.Grant grant -> WRITE;
             case LeaseRequest.GrantChosen grantChosen -> WRITE;
+            case LeaseRequest.GrantAndPut grantAndPut -> WRITE;
             case LeaseRequest.KeepAlive keepAlive -> WRITE;
             case LeaseRequest.Revoke revoke -> WRITE;
             case AccessRequest.CreateToken createToken -> WRITE;

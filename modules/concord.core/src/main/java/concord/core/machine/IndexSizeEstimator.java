@@ -22,6 +22,7 @@ final class IndexSizeEstimator {
         return switch (command) {
             case Command.Write(var mutation) -> of(mutation, state);
             case Command.Transact(Txn txn) -> of(txn, state);
+            case Command.GrantAndPut both -> of(both.put(), state);
             case Command.CreateIndex(Index index) -> of(index, state);
             case Command.Permitted(var permit, Command permitted) -> of(permitted, state);
             case Command.Tick tick -> 0;

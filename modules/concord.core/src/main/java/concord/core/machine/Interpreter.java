@@ -83,12 +83,11 @@ final class Interpreter {
                 }
                 yield leased(id, ttlMillis);
             }
-            case Command.GrantChosen(long id, long ttlMillis) ->
-                    expiry.lease(id) == null
-                            ? leased(id, ttlMillis)
-                            : new Reply.Refused(
-                                    Reply.Reason.CONDITION_FAILED,
-                                    "lease " + id + " already exists; choose another id");
+            case Command.GrantChosen(long id, long ttlMillis) -> grant(id, ttlMillis);
+            case Command.GrantAndPut both -> {
+                Reply granted = grant(both.lease(), both.ttlMillis());
+                yield granted instanceof Reply.Failure ? granted : keys.write(both.put());
+            }
             case Command.KeepAlive(long id) -> {
                 Leases.Held lease = expiry.lease(id);
                 yield lease == null ? Leases.missing(id) : leased(id, lease.ttlMillis());
@@ -151,6 +150,14 @@ final class Interpreter {
             writer.commitNothing();
         }
         return new Reply.Done(state.progress.revision());
+    }
+
+    private Reply grant(long id, long ttlMillis) {
+        return expiry.lease(id) == null
+                ? leased(id, ttlMillis)
+                : new Reply.Refused(
+                        Reply.Reason.CONDITION_FAILED,
+                        "lease " + id + " already exists; choose another id");
     }
 
     private Reply leased(long id, long ttlMillis) {

@@ -66,6 +66,11 @@ public record ObservingHandler(
         return answer;
     }
 
+    @Override
+    public boolean grantsWithPut() {
+        return next.grantsWithPut();
+    }
+
     /// The consistency of a read; null for a write.
     private static @Nullable Consistency level(OperationKind kind, Context context) {
         return kind.nature() == Nature.READ ? context.consistency() : null;

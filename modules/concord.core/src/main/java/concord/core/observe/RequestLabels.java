@@ -51,6 +51,7 @@ final class RequestLabels {
             case IndexRequest.LookUp it -> OperationKind.INDEX_LOOKUP;
             case LeaseRequest.Grant it -> OperationKind.LEASE_GRANT;
             case LeaseRequest.GrantChosen it -> OperationKind.LEASE_GRANT;
+            case LeaseRequest.GrantAndPut it -> OperationKind.KV_PUT;
             case LeaseRequest.KeepAlive it -> OperationKind.LEASE_KEEP_ALIVE;
             case LeaseRequest.Revoke it -> OperationKind.LEASE_REVOKE;
             case LeaseRequest.Get it -> OperationKind.LEASE_GET;
@@ -129,6 +130,7 @@ final class RequestLabels {
             case IndexRequest.LookUp it -> Subject.named(it.name());
             case LeaseRequest.Grant it -> Subject.NONE;
             case LeaseRequest.GrantChosen it -> lease(it.id());
+            case LeaseRequest.GrantAndPut it -> Subject.of(it.put().key());
             case LeaseRequest.KeepAlive it -> lease(it.id());
             case LeaseRequest.Revoke it -> lease(it.id());
             case LeaseRequest.Get it -> lease(it.id());

@@ -39,7 +39,7 @@ public final class KeptLease implements AutoCloseable {
     }
 
     private final Store store;
-    private final Lease lease;
+    private final long id;
     private final long ttlNanos;
     private final long periodNanos;
     private final CompletableFuture<End> end = new CompletableFuture<>();
@@ -53,10 +53,13 @@ public final class KeptLease implements AutoCloseable {
     /// Separate from the renewal, whose call may return late.
     private volatile Future<?> expiry;
 
-    private KeptLease(Store store, Lease lease, long asked) {
+    /// Starts to renew a lease.
+    ///
+    /// @param asked a [System#nanoTime] before its grant was requested
+    KeptLease(Store store, long id, Duration ttl, long asked) {
         this.store = store;
-        this.lease = lease;
-        this.ttlNanos = Math.min(NANOSECONDS.convert(lease.ttl()), LONGEST_NANOS);
+        this.id = id;
+        this.ttlNanos = Math.min(NANOSECONDS.convert(ttl), LONGEST_NANOS);
         this.periodNanos = ttlNanos / 3;
         this.keptUntil = livesUntil(asked);
         this.renewal = Background.after(left() / 3, this::renew);
@@ -72,7 +75,8 @@ public final class KeptLease implements AutoCloseable {
     /// @param ttl how long the lease survives its last keep-alive
     public static KeptLease grant(Store store, Duration ttl) {
         long asked = System.nanoTime();
-        return new KeptLease(store, store.leases().grant(ttl), asked);
+        Lease lease = store.leases().grant(ttl);
+        return new KeptLease(store, lease.id(), lease.ttl(), asked);
     }
 
     /// Returns the time until which a lease granted or renewed after `asked` is certain to be
@@ -83,7 +87,7 @@ public final class KeptLease implements AutoCloseable {
 
     /// Returns the lease id, for attaching keys.
     public long id() {
-        return lease.id();
+        return id;
     }
 
     /// Returns whether the lease cannot have expired and is not known to be gone. Once false, it
@@ -98,7 +102,7 @@ public final class KeptLease implements AutoCloseable {
     /// Registers an action to run on its own thread when the lease is lost, or immediately if it
     /// already is. Closing does not trigger it.
     public void onLost(Runnable action) {
-        Thread thread = Background.thread("concord-lost " + lease.id(), action);
+        Thread thread = Background.thread("concord-lost " + id, action);
         onEnd(() -> {
             if (end.join() == End.LOST) {
                 thread.start();
@@ -132,7 +136,7 @@ public final class KeptLease implements AutoCloseable {
         long next = asked + periodNanos; // the time of slow calls is part of the period
         try {
             Store hurried = store.timeout(Duration.ofNanos(limit));
-            hurried.leases().keepAlive(lease.id());
+            hurried.leases().keepAlive(id);
             if (required.test(hurried)) {
                 keptUntil = livesUntil(asked);
             } else {
@@ -193,7 +197,7 @@ public final class KeptLease implements AutoCloseable {
     /// @return false if the store did not confirm that it is gone
     private boolean isRevoked() {
         try {
-            store.leases().revoke(lease.id());
+            store.leases().revoke(id);
             return true;
         } catch (ConcordException.NotFound e) {
             return true; // it has expired

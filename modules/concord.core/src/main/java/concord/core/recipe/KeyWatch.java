@@ -10,6 +10,7 @@ import concord.core.Key;
 import concord.core.Store;
 import concord.core.Watch;
 import concord.core.Watcher;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +44,11 @@ final class KeyWatch {
     static void start(Store store, Key key, KeptLease lease) {
         var watch = new KeyWatch(store, key, lease);
         lease.require(watch::exists);
-        lease.onEnd(watch::stop);
-        var unused = Background.after(FIRST_NANOS, watch::run);
+        Future<?> first = Background.after(FIRST_NANOS, watch::run);
+        lease.onEnd(() -> {
+            first.cancel(false);
+            watch.stop();
+        });
     }
 
     private boolean exists(Store view) {

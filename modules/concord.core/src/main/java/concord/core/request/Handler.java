@@ -17,4 +17,9 @@ public interface Handler {
     /// Reads a key, as [KeyRequest.Read] does. A read takes a hundred nanoseconds, so allocating
     /// and dispatching a request would be measurable.
     Optional<Entry> read(Key key, Context context);
+
+    /// Whether it answers [LeaseRequest.GrantAndPut]. Once true, it stays true.
+    default boolean grantsWithPut() {
+        return false;
+    }
 }

@@ -3,6 +3,8 @@ package concord.core.request;
 import concord.core.Key;
 import concord.core.Lease;
 import concord.core.Lifetime;
+import concord.core.Put;
+import concord.core.Written;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,10 @@ public sealed interface LeaseRequest<R> extends Request<R> {
             var unused = new Lifetime.Leased(id);
         }
     }
+
+    /// Grants the lease that a put names and executes the put, in one round. If the call fails, the
+    /// lease is revoked. Only a handler that [grants with a put][Handler#grantsWithPut] answers it.
+    record GrantAndPut(Duration ttl, Put put) implements LeaseRequest<Written> {}
 
     /// Keeps a lease alive.
     record KeepAlive(long id) implements LeaseRequest<Lease> {}

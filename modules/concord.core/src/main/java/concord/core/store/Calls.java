@@ -124,6 +124,26 @@ public record Calls(
         return write(permitted(command, context), answer, context.timeout());
     }
 
+    /// Like [#write]. If that fails after the command was sent, `undo` is queued behind it, and
+    /// stays queued until the member has a leader or stops.
+    <R> R writeOrUndo(Command command, Command undo, Function<Reply, R> answer, Context context) {
+        long start = System.nanoTime();
+        var pending = new Pending<>(permitted(command, context), answer, null);
+        propose(pending, context.timeout().toNanos());
+        try {
+            return await(pending, context.timeout(), start, pending);
+        } catch (ConcordException e) {
+            if (!pending.isCancelled()) {
+                try {
+                    propose(new Pending<>(undo, reply -> reply, null), 0);
+                } catch (ConcordException refused) {
+                    e.addSuppressed(refused);
+                }
+            }
+            throw e;
+        }
+    }
+
     private static Command permitted(Command command, Context context) {
         Permit permit = context.permit();
         return permit == null ? command : new Command.Permitted(permit, command);
@@ -173,9 +193,12 @@ public record Calls(
 
     /// Withdraws a write that timed out, if possible, and returns its failure.
     private ConcordException unanswered(Pending<?> pending, Duration timeout) {
-        return engine.withdraw(pending)
-                ? unsent(timeout)
-                : ConcordException.Timeout.ofWrite(timeout);
+        return withdraw(pending) ? unsent(timeout) : ConcordException.Timeout.ofWrite(timeout);
+    }
+
+    /// Cancels a write unless it was sent.
+    private boolean withdraw(Pending<?> pending) {
+        return engine.withdraw(pending) && pending.cancel(false);
     }
 
     private ConcordException unsent(Duration timeout) {
@@ -209,7 +232,7 @@ public record Calls(
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             String known =
-                    write == null || engine.withdraw(write)
+                    write == null || withdraw(write)
                             ? "nothing was changed"
                             : "the write may or may not take effect";
             throw new ConcordException.Unavailable("interrupted while waiting; " + known, e);

@@ -14,6 +14,7 @@ import concord.core.Status;
 import concord.core.audit.AuditTrail;
 import concord.core.auth.AccessRole;
 import concord.core.command.AccessCommand;
+import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.machine.StoreMachine;
@@ -100,6 +101,11 @@ public final class LocalHandler implements Handler {
         return (CompletableFuture<R>) keys.begin(request, context);
     }
 
+    @Override
+    public boolean grantsWithPut() {
+        return calls.engine().commandFormat() >= Codec.GRANT_AND_PUT_FORMAT;
+    }
+
     private Object answer(Request<?> request, Context context) {
         return switch (request) {
             case KeyRequest<?> key -> keys.answer(key, context);
@@ -133,6 +139,8 @@ public final class LocalHandler implements Handler {
                     lease(new Command.Grant(Lifetime.checked(ttl).toMillis()), context);
             case LeaseRequest.GrantChosen(long id, Duration ttl) ->
                     lease(new Command.GrantChosen(id, Lifetime.checked(ttl).toMillis()), context);
+            case LeaseRequest.GrantAndPut(Duration ttl, var put) ->
+                    keys.grantAndPut(ttl, put, context);
             case LeaseRequest.KeepAlive(long id) -> lease(new Command.KeepAlive(id), context);
             case LeaseRequest.Revoke(long id) -> change(new Command.Revoke(id), context);
             case LeaseRequest.Get(long id) -> upToDate(context).lease(id);

@@ -4,7 +4,9 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Key;
+import concord.core.Lifetime;
 import concord.core.Operation;
+import concord.core.Put;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Result;
@@ -24,6 +26,7 @@ import concord.core.request.Context;
 import concord.core.request.KeyRequest;
 import concord.core.request.Request;
 import concord.core.watch.WatchDispatcher;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +99,17 @@ final class LocalKeys {
                 yield new Command.Transact(compressor.compressed(txn));
             }
         };
+    }
+
+    /// A write that is applied after its caller has given up would keep its key for a whole TTL,
+    /// however long it has waited for a leader. So a revocation follows it.
+    Object grantAndPut(Duration ttl, Put put, Context context) {
+        calls.limits().check(put);
+        var command =
+                new Command.GrantAndPut(
+                        Lifetime.checked(ttl).toMillis(), (Put) compressor.compressed(put));
+        return calls.writeOrUndo(
+                command, new Command.Revoke(command.lease()), LocalKeys::answer, context);
     }
 
     /// The result of a mutation or a transaction.

@@ -209,6 +209,13 @@ class GoldenBytesTest {
         Command command = new Command.ContinueAbove(302);
         assertGolden("command-format-6-history.txt", Map.of("continue-above", command), Map.of());
         assertEquals(6, command.format());
+    }
+
+    @Test
+    void theCommandThatFormat7Adds() throws IOException {
+        Command command = new Command.GrantAndPut(30_000, Put.of("k", Value.of(1)).lease(1L << 52));
+        assertGolden("command-format-7.txt", Map.of("grant-and-put", command), Map.of());
+        assertEquals(7, command.format());
         assertEquals(7, Codec.FORMAT, "the newest format has no golden file");
     }
 

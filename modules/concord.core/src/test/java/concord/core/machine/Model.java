@@ -131,6 +131,13 @@ final class Model {
             case Command.Write(Amend amend) -> write(amend);
             case Command.GrantChosen(long id, long ttlMillis) ->
                     leases.containsKey(id) ? refusal() : grant(id, ttlMillis);
+            case Command.GrantAndPut both -> {
+                if (leases.containsKey(both.lease())) {
+                    yield refusal();
+                }
+                grant(both.lease(), both.ttlMillis());
+                yield write(both.put());
+            }
             case Command.SetAttribute(String name, var next) -> {
                 if (next.version() != attributes.getOrDefault(name, 0L) + 1) {
                     yield refusal();

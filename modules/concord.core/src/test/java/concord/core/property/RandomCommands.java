@@ -101,13 +101,16 @@ public final class RandomCommands {
 
     /// The next one: mostly puts and deletes, now and then anything else.
     public Command next() {
-        return switch (random.nextInt(27)) {
+        return switch (random.nextInt(28)) {
             case 24 -> new Command.Write(amend());
             case 25 -> new Command.GrantChosen(random.nextInt(1, 100), random.nextInt(1, 400));
             case 26 ->
                     new Command.SetAttribute(
                             "attribute",
                             new Attribute(random.nextInt(5), value(), random.nextBoolean()));
+            case 27 ->
+                    new Command.GrantAndPut(
+                            random.nextInt(1, 400), put().lease(random.nextInt(1, 100)));
             case 20 -> new Command.CreateIndex(index());
             case 21 -> new Command.DropIndex(index().name());
             case 22 -> new Command.DeleteWhere(textQuery());

@@ -1,14 +1,18 @@
 package concord.system.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import concord.client.Client;
+import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Member;
 import concord.core.Range;
 import concord.core.Role;
+import concord.core.Settings;
 import concord.core.Value;
+import concord.core.recipe.Lock;
 import concord.image.HttpApi;
 import concord.image.Image;
 import concord.testkit.Await;
@@ -18,10 +22,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -129,6 +135,33 @@ class UpgradeIT {
             upgrade(cluster, "n1");
             settle(cluster, callers, "n1");
             assertNothingIsLost(cluster, callers);
+        }
+    }
+
+    /// The command of 0.2.0 runs that release's recipe; the embedded member takes a lock in one
+    /// round.
+    @Test
+    void locksOfTheLastReleaseAndOfThisBuildExcludeEachOther() throws IOException {
+        Path old = ReleasedImage.V0_2_0.concord();
+        var settings = Map.of("http.port", "0", "metrics.port", "http");
+        try (Concord member = Concord.inMemory(Settings.parse(settings))) {
+            var environment = Map.of("CONCORD_ENDPOINT", member.serve().getFirst());
+            String script = "touch began; until [ -e end ]; do sleep 0.1; done";
+            List<String> command = List.of("lock", "job", "sh", "-c", script);
+            Lock lock = new Lock(member.store(), "job", Duration.ofMinutes(5));
+
+            Lock.Held first = lock.acquire(Duration.ZERO).orElseThrow();
+            try (ServerProcess second = ServerProcess.run(old, directory, environment, command)) {
+                Await.until("a waiter", () -> member.store().count(Range.prefix("locks/")) == 2);
+                assertFalse(Files.exists(directory.resolve("began")));
+                first.close();
+
+                Await.until("the handover", () -> Files.exists(directory.resolve("began")));
+                assertEquals(Optional.empty(), lock.acquire(Duration.ZERO));
+                Files.createFile(directory.resolve("end"));
+                lock.acquire(Image.PATIENCE).orElseThrow().close();
+                second.succeed();
+            }
         }
     }
 
