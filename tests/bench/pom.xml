@@ -16,6 +16,7 @@
 
   <properties>
     <zookeeper.version>3.9.4</zookeeper.version>
+    <curator.version>5.9.0</curator.version>
     <snappy.version>1.1.10.5</snappy.version>
     <compiler.proc>full</compiler.proc>
     <!-- As Peer.JRAFT asks for. -->
@@ -79,6 +80,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
+      <version>${curator.version}</version>
     </dependency>
     <dependency>
       <groupId>org.xerial.snappy</groupId>

@@ -7,33 +7,31 @@ import page
 PAGE = pathlib.Path("docs/performance.md")
 README = pathlib.Path("README.md")
 
-# The section, the load whose last row in it is shown, and the workload.
-ROWS = [
-    ("cluster", "put, 1000 callers", "Three members, 1000 writers: embedded in Concord's leader, or clients of etcd"),
-    ("http", "put", "One server, 64 HTTP connections; etcd through its gateway"),
-    ("etcd", "`put`", "Three members over etcd's API, {clients} clients, 256-byte values"),
-]
+
+def cells(section, *start):
+    """The other cells of the first row of a section that begins with the given ones."""
+    begin = re.escape(f"| {' | '.join(start)} | ")
+    return re.search(rf"^{begin}(.*) \|$", page.read(PAGE, section), re.MULTILINE)[1].split(" | ")
 
 
-def origin(text):
-    """The command and the machine of a section."""
-    return re.search(r"<sub>(`.*?`).*, (\d+ cores of .*)\.</sub>", text).groups()
+def machine(section):
+    return re.search(r"<sub>.*, (\d+ cores of .*?), \d+ GiB", page.read(PAGE, section))[1]
+
+
+def lock(load, workload):
+    peers, rates = cells("application", "Load")[1:3], cells("application", load)
+    return [workload, rates[0], "; ".join(f"{peer}: {rate}" for peer, rate in zip(peers, rates[1:]))]
 
 
 def write():
-    text = page.read(PAGE, "light")
-    peer = re.search(r"\| (etcd \S+) \|", text)[1]
-    ours, theirs = re.search(r"^\| put, 16 clients \| (.*?) \| (.*?) \|", text, re.MULTILINE).groups()
-    command, machine = origin(text)
-    workload = "Three new members over etcd's API, 16 clients, 256-byte values"
-    rows, machines = [[workload, command, ours, f"{peer}: {theirs}"]], {machine}
-    for name, load, workload in ROWS:
-        text = page.read(PAGE, name)
-        rates = rf"^\| {re.escape(load)} \| Concord \| (.*?/s).*\n\|  \| (etcd \S+) \| (.*?/s)"
-        ours, peer, theirs = re.findall(rates, text, re.MULTILINE)[-1]
-        command, machine = origin(text)
-        clients = re.search(r"^([\d ]+) clients\.", text, re.MULTILINE)
-        rows.append([workload.format(clients=clients and clients[1]), command, ours, f"{peer}: {theirs}"])
-        machines.add(machine)
-    table = page.table(["Workload", "Command", "Concord's puts", "Compared with"], rows, labels=2)
-    page.replace(README, "speed", f"{table}\n\nServers and clients share {'; or '.join(sorted(machines))}.")
+    etcd = cells("light", "Load")[1]
+    rows = [lock("take and release a free lock", "Take and release a free lock"),
+            lock("hand over a lock that all want", "Hand over a lock that three applications want")]
+    for load, workload in {"put, 1 client": "Put, one client", "put, 16 clients": "Put, 16 clients"}.items():
+        ours, theirs, *_ = cells("light", load)
+        rows.append([workload, ours, f"{etcd}: {theirs}"])
+    *_, ours, theirs = cells("light", "100 puts a second", "none")
+    rows.append(["p99 of a put, at 100 a second", ours, f"{etcd}: {theirs}"])
+    table = page.table(["Three new members, no warm-up", "Concord", "Compared with"], rows)
+    page.replace(README, "speed", f"{table}\n\nServers and clients share {machine('application')} for the locks, "
+                                  f"and {machine('light')} for the puts.")

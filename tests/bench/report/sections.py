@@ -21,6 +21,15 @@ def rounds(run):
     return "One round" if run.rounds == 1 else f"Medians of {run.rounds} rounds"
 
 
+def new_clusters(run):
+    """The rounds of a load on new clusters, which differ most from each other."""
+    return 5 if run.length >= 2 else 2
+
+
+def ratio_and_range(ratios):
+    return ratio(statistics.median(ratios)), f"{min(ratios):.2f} to {max(ratios):.2f}"
+
+
 def timing(run, seconds, warmup):
     return f"{rounds(run)} of {seconds:g} s after {warmup:g} s of warm-up."
 
@@ -41,6 +50,23 @@ def comparison(out, loads, targets):
                 rows.append([label if first else "", name, rate(median) + spread, "" if first else ratio(ours / median),
                              *(micros(time) if (time := out.median(field, **where)) else "" for field in times)])
     return table(["Load", "System", "Rate", "Concord's rate to this", *times.values()], rows, labels=2)
+
+
+@section("etcd", image=True)
+def application(run):
+    many = new_clusters(run)
+    out = run("light", "embedded", many)
+    targets = {"concord": "Concord", "etcd": f"jetcd on {etcd_version()}",
+               "zookeeper": f"Curator on ZooKeeper {jar('zookeeper')}"}
+    rows = []
+    for field, label in {"free": "take and release a free lock", "handovers": "hand over a lock that all want"}.items():
+        rates = [out.values(field, target=target) for target in targets]
+        ratios = [ours / max(theirs) for ours, *theirs in zip(*rates)]
+        rows.append([label, *(rate(statistics.median(each)) for each in rates), *ratio_and_range(ratios)])
+    rows.append(["idle, one application, % of a core",
+                 *(f"{out.median('percent', target=target):.1f}" for target in targets), "", ""])
+    header = ["Load", *targets.values(), "Ratio to the faster", "Ratio in the rounds"]
+    return f"{table(header, rows)}\n\nMedians of {many} rounds, each on new clusters."
 
 
 @section()
@@ -75,7 +101,7 @@ def grpc(run):
 
 @section("etcd", "go", image=True)
 def light(run):
-    few, many = min(run.rounds, 3), 5 if run.length >= 2 else 2  # New clusters differ most from each other.
+    few, many = min(run.rounds, 3), new_clusters(run)
     closed, opened = run("light", "closed", many), run("light", "open", few)
     figures = {"put/1": "put, 1 client", "put/16": "put, 16 clients", "put/100": "put, 100 clients",
                "get/1": "linearizable get, 1 client", "get/16": "linearizable get, 16 clients"}
@@ -86,8 +112,7 @@ def light(run):
     for load, label, field, text in figures:
         ours, theirs = (closed.values(field, load=load, target=target) for target in ("concord", "etcd"))
         ratios = [one / other for one, other in zip(ours, theirs)]
-        rows.append([label, text(statistics.median(ours)), text(statistics.median(theirs)),
-                     ratio(statistics.median(ratios)), f"{min(ratios):.2f} to {max(ratios):.2f}"])
+        rows.append([label, text(statistics.median(ours)), text(statistics.median(theirs)), *ratio_and_range(ratios)])
     latencies = [[f"{count(puts)} puts a second", place,
                   *(micros(opened.median(field, load=f"{puts}/{delay}", target=target))
                     for field in ("p50us", "p99us") for target in ("concord", "etcd"))]
@@ -96,15 +121,6 @@ def light(run):
         table(["Load", "Concord", etcd_version(), "Ratio", "Ratio in the rounds"], rows),
         table(["Fixed rate", "Delay", "Concord's p50", "etcd's p50", "Concord's p99", "etcd's p99"], latencies, labels=2),
         f"Medians of {many} rounds ({few} at a fixed rate), each on new clusters."])
-
-
-@section(image=True)
-def application(run):
-    few = min(run.rounds, 3)
-    out = run("light", "embedded", few)
-    rows = [["a lock is taken and released", rate(out.median("rate"))],
-            ["idle, one member, % of a core", f"{out.median('percent'):.1f}"]]
-    return f"{table(['Measure', 'Result'], rows)}\n\nMedians of the three applications in {few} rounds."
 
 
 @section("curl", "go", image=True)

@@ -1,0 +1,29 @@
+package concord.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Lock;
+import io.etcd.jetcd.support.Observers;
+
+/// An application with etcd's lock, for `tests/bench/light embedded`: `JetcdLockLoop HOST:PORT`.
+///
+/// One lease serves all its locks, which is the fastest way to use them.
+final class JetcdLockLoop {
+
+    private JetcdLockLoop() {}
+
+    public static void main(String[] arguments) throws Exception {
+        try (Client client = Client.builder().endpoints("http://" + arguments[0]).build()) {
+            long lease = client.getLeaseClient().grant(LockTurns.TTL.toSeconds()).get().getID();
+            var unused = client.getLeaseClient().keepAlive(lease, Observers.observer(reply -> {}));
+            Lock locks = client.getLockClient();
+            ByteSequence name = ByteSequence.from("locks/job", UTF_8);
+            LockTurns.run(() -> {
+                ByteSequence key = locks.lock(name, lease).get().getKey();
+                return () -> locks.unlock(key).get();
+            });
+        }
+    }
+}
