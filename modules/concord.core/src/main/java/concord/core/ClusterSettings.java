@@ -43,9 +43,10 @@ public final class ClusterSettings {
             Setting.flag(
                     "cluster.initial-only",
                     false,
-                    "Whether only founding a cluster needs cluster.name, and only the first start"
-                            + " cluster.members, as in etcd. A standalone member then opens its"
-                            + " Raft port on etcdctl member add.");
+                    "Whether a restarted member takes cluster.name and cluster.members from its"
+                            + " data directory, and a joining member takes the name from the"
+                            + " cluster, as in etcd. A standalone member then opens its Raft port"
+                            + " on etcdctl member add.");
 
     /// `cluster.discovery`: the source of the other members' addresses.
     public static final Setting<Discovery> DISCOVERY =

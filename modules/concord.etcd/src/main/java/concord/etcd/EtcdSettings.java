@@ -66,7 +66,7 @@ final class EtcdSettings {
                     1,
                     0,
                     100,
-                    "The number of learners at which etcdctl member add refuses another.");
+                    "The maximum number of learners that etcdctl member add allows.");
 
     static final Setting<Long> REQUEST_MAX_BYTES =
             Setting.size(
@@ -90,7 +90,7 @@ final class EtcdSettings {
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(1),
                     Duration.ofHours(1),
-                    "The TTL, rounded up to seconds, of an etcd lease that asks for less.");
+                    "The minimum TTL of an etcd lease, rounded up to seconds.");
 
     static final Setting<Duration> TOKEN_TTL =
             Setting.duration(
