@@ -12,7 +12,6 @@ import concord.core.Store;
 import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
-import concord.testkit.JavaExample;
 import concord.testkit.ShellExample;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
@@ -80,10 +79,23 @@ class SamplesIT {
     @Test
     void theExampleOfTheReadmePrintsOneLine() throws Exception {
         Path project = copy("examples/standalone", "readme");
-        String example = JavaExample.of(Image.ROOT.resolve("README.md")).code();
-        Files.writeString(project.resolve("Hello.java"), example);
+        String dependency = readmeBlock("xml", "<dependency>");
+        Path pom = project.resolve("pom.xml");
+        String own = "(?ms)(?<=^  <dependencies>).*?(?=^  </dependencies>)";
+        Files.writeString(pom, Files.readString(pom).replaceFirst(own, dependency));
+        Files.writeString(project.resolve("Hello.java"), readmeBlock("java", "class Hello"));
         run("mvn -q package", project);
         assertEquals("hello\n", run("java -cp 'target/modules/*' Hello.java", project));
+    }
+
+    private static String readmeBlock(String language, String content) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Image.ROOT.resolve("README.md")))
+                .results()
+                .map(block -> block.group(1))
+                .filter(block -> block.contains(content))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
