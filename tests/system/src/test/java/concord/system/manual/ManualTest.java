@@ -107,21 +107,21 @@ class ManualTest {
         List<String> sections = List.of(read(DOCS.resolve("performance.md")).split("<!-- bench:"));
         assertEach(
                 List.of(Image.ROOT.resolve("README.md")),
-                "^\\|.* \\| (`.*run all.*`) \\| (.*) \\| (.*) \\|$",
+                "^\\|[^|]+\\| (\\d[^|]*) \\| ([^|]+: [^|]+) \\|$",
                 (_, row) -> sections.stream().anyMatch(section -> reports(section, row)));
     }
 
-    /// Whether a section was measured by a row's command, and has its two rates below or beside
-    /// each other.
+    /// Whether a section has a column for each peer of a row, and the row's figures side by side.
     private static boolean reports(String section, MatchResult row) {
-        String ours = Pattern.quote("| Concord | " + row.group(2) + " ");
-        String theirs = Pattern.quote("|  | " + row.group(3).replace(": ", " | ") + " ");
-        String[] peer = row.group(3).split(": ", 2);
-        boolean isBeside =
-                section.contains("| Concord | " + peer[0] + " |")
-                        && section.contains("| " + row.group(2) + " | " + peer[1] + " |");
-        return section.contains("<sub>" + row.group(1))
-                && (isBeside || Pattern.compile(ours + ".*\n" + theirs).matcher(section).find());
+        List<String> names = new ArrayList<>(List.of("Concord"));
+        List<String> figures = new ArrayList<>(List.of(row.group(1)));
+        for (String peer : row.group(2).split("; ", -1)) {
+            String[] parts = peer.split(": ", 2);
+            names.add(parts[0]);
+            figures.add(parts[1]);
+        }
+        return Stream.of(names, figures)
+                .allMatch(cells -> section.contains("| " + String.join(" | ", cells) + " |"));
     }
 
     /// Fails if any match is wrong, or if there are no matches to check.
