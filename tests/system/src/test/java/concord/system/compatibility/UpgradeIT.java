@@ -141,7 +141,7 @@ class UpgradeIT {
     /// The command of 0.2.0 runs that release's recipe; the embedded member takes a lock in one
     /// round.
     @Test
-    void locksOfTheLastReleaseAndOfThisBuildExcludeEachOther() throws IOException {
+    void locksOfTheLastReleaseAndOfThisBuildExcludeEachOther() throws Exception {
         Path old = ReleasedImage.V0_2_0.concord();
         var settings = Map.of("http.port", "0", "metrics.port", "http");
         try (Concord member = Concord.inMemory(Settings.parse(settings))) {
