@@ -8,13 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Change;
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Put;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.facade.StoreFacade;
 import concord.core.recipe.Election;
 import concord.core.recipe.Lock;
 import concord.core.recipe.Semaphore;
+import concord.core.request.LeaseRequest;
 import concord.core.spi.Event;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
@@ -126,6 +129,19 @@ class RecipesClusterTest {
                 assertEquals(Change.Type.PUT, changes.next().changes().getFirst().type());
                 new Lock(others, "jobs", TTL).acquire(PATIENCE).orElseThrow().close();
             }
+        }
+    }
+
+    @Test
+    void anAttemptWhoseLeaseIdIsTakenLeavesThatLeaseAlone() {
+        try (Concord member = Concord.open(directory)) {
+            StoreFacade store = (StoreFacade) member.store();
+            long id = store.leases().grant(LONG_TTL).id();
+            var attempt = new LeaseRequest.GrantAndPut(TTL, Put.of("k", Value.of(1)).lease(id));
+            assertThrows(
+                    ConcordException.ConditionFailed.class,
+                    () -> store.handler().handle(attempt, store.context()));
+            assertEquals(id, store.leases().keepAlive(id).id());
         }
     }
 

@@ -3,7 +3,8 @@ package concord.core.machine;
 import java.time.Instant;
 
 /// Chooses the revision at which a history starts that replaces a lost one under its clients.
-/// Fencing tokens and lease ids are revisions, so it must be above all that the lost one reached.
+/// Fencing tokens and most lease ids are revisions, so it must be above all that the lost one
+/// reached.
 ///
 /// No state records how far that was, or how often it has been replaced before. The clock does: a
 /// new history starts at the revision that a store would have reached by writing at a steady, high

@@ -124,8 +124,9 @@ public record Calls(
         return write(permitted(command, context), answer, context.timeout());
     }
 
-    /// Like [#write]. If that fails after the command was sent, `undo` is queued behind it, and
-    /// stays queued until the member has a leader or stops.
+    /// Like [#write]. If that fails after the command was sent, and not for a condition, `undo` is
+    /// queued behind it. That stays queued until the member has a leader or stops, but a member
+    /// that is overloaded refuses it.
     <R> R writeOrUndo(Command command, Command undo, Function<Reply, R> answer, Context context) {
         long start = System.nanoTime();
         var pending = new Pending<>(permitted(command, context), answer, null);
@@ -133,14 +134,23 @@ public record Calls(
         try {
             return await(pending, context.timeout(), start, pending);
         } catch (ConcordException e) {
-            if (!pending.isCancelled()) {
-                try {
-                    propose(new Pending<>(undo, reply -> reply, null), 0);
-                } catch (ConcordException refused) {
-                    e.addSuppressed(refused);
-                }
+            if (!pending.isCancelled() && !(e instanceof ConcordException.ConditionFailed)) {
+                proposeAfter(e, undo);
             }
             throw e;
+        }
+    }
+
+    private void proposeAfter(ConcordException failure, Command undo) {
+        boolean wasInterrupted = Thread.interrupted(); // this thread may append to the log
+        try {
+            propose(new Pending<>(undo, reply -> reply, null), 0);
+        } catch (ConcordException refused) {
+            failure.addSuppressed(refused);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
