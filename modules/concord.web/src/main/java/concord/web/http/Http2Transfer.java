@@ -24,6 +24,11 @@ final class Http2Transfer implements Transfer {
                         });
     }
 
+    /// Times out now.
+    void expire() {
+        late.complete(true);
+    }
+
     /// @throws CloseConnectionException if the transfer timed out, which ends the stream
     @Override
     public void close() {

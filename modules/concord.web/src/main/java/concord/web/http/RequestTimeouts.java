@@ -66,7 +66,7 @@ final class RequestTimeouts {
     static Transfer body(Duration timeout) {
         RequestTimeouts timeouts = CURRENT.get();
         if (timeouts == null) {
-            return new Http2Transfer(timeout);
+            return Http2Transfers.begin(timeout);
         }
         timeouts.bodyDeadlineNanos = in(timeouts.bodyTimeout);
         return () -> timeouts.bodyDeadlineNanos = NOTHING;

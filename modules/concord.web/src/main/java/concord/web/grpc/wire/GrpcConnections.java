@@ -5,6 +5,7 @@ import concord.core.spi.CurrentRequest;
 import concord.core.spi.RequestObserver;
 import concord.core.spi.RequestObserver.Observation;
 import concord.core.spi.TraceContext;
+import concord.web.http.Http2Transfers;
 import concord.web.http.MemoryBudget;
 import concord.web.http.RequestId;
 import concord.web.http.RequestShare;
@@ -139,13 +140,14 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
             StreamFlowControl flowControl,
             Http2StreamState state,
             Router router) {
-        if (!headers.method().equals(io.helidon.http.Method.POST)
-                || !CallHeaders.isCall(headers.httpHeaders())) {
-            return NOT_SUPPORTED;
-        }
         Connection connection = connections.get(context);
         if (connection == null) {
             throw new CloseConnectionException("the connection is closed");
+        }
+        if (!headers.method().equals(io.helidon.http.Method.POST)
+                || !CallHeaders.isCall(headers.httpHeaders())) {
+            connection.transfers.enter();
+            return NOT_SUPPORTED;
         }
         Function<Http2StreamWriter, SubProtocolHandler> helidon =
                 output ->
@@ -201,6 +203,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
         private final CoalescingWriter writes;
         private final Lock room = new ReentrantLock();
         private final Set<LiveStream> calls = ConcurrentHashMap.newKeySet();
+        private final Http2Transfers transfers = new Http2Transfers();
         private volatile boolean ended;
 
         Connection(ConnectionContext socket) {
@@ -326,6 +329,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                 // First: interrupting a call in its write closes the socket, ahead of the GOAWAY.
                 writes.close();
                 calls.forEach(LiveStream::connectionLost);
+                transfers.end();
             }
         }
 

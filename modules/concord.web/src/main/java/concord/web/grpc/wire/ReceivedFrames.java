@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Filters and rewrites a client's frames before Helidon reads them.
 ///
-/// Header blocks are reassembled and expanded ([HeaderBlocks]). Frames for closed streams are
-/// dropped: after cancelling a call, a client may send remaining data and one more reset per
-/// message in flight. Helidon treats this as a connection error and fails all other calls, although
-/// it affects only the stream (RFC 9113 §5.1).
+/// Header blocks are reassembled and expanded ([HeaderBlocks]), and settings are checked
+/// ([ClientSettings]). Frames for closed streams are dropped: after cancelling a call, a client may
+/// send remaining data and one more reset per message in flight. Helidon treats this as a
+/// connection error and fails all other calls, although it affects only the stream (RFC 9113 §5.1).
 ///
 /// A short unary call is not passed on at all ([WholeCalls]).
 ///
@@ -99,6 +99,11 @@ final class ReceivedFrames {
                 if (frame.length > 0) {
                     return frame;
                 }
+            } else if (Frame.type(bytes, at) == Frame.SETTINGS) {
+                byte[] frame = ClientSettings.known(bytes, at);
+                ClientSettings.initialWindow(frame).ifPresent(whole::initialWindow);
+                at = Frame.end(bytes, at);
+                return frame;
             } else {
                 leftOut = isLeftOut();
                 rest = Frame.end(bytes, at) - at;
@@ -127,7 +132,7 @@ final class ReceivedFrames {
         return true;
     }
 
-    /// Whether enough of the next frame is buffered. Header frames must be complete.
+    /// Whether enough of the next frame is buffered. Headers and settings must be complete.
     private boolean isReady() {
         if (bytes.length - at < Frame.HEADER_BYTES) {
             return false;
@@ -136,7 +141,12 @@ final class ReceivedFrames {
             if (unfinished != 0) {
                 throw new Http2Exception(Http2ErrorCode.PROTOCOL, "header block is interrupted");
             }
-            return !WholeCalls.mustSee(bytes, at) || Frame.end(bytes, at) <= bytes.length;
+            if (Frame.type(bytes, at) == Frame.SETTINGS) {
+                ClientSettings.checkLength(Frame.length(bytes, at));
+            } else if (!WholeCalls.mustSee(bytes, at)) {
+                return true;
+            }
+            return Frame.end(bytes, at) <= bytes.length;
         }
         if (block.size() + Frame.length(bytes, at) > PATIENCE * headersMaxBytes) {
             throw new Http2Exception(Http2ErrorCode.ENHANCE_YOUR_CALM, "header block is too large");

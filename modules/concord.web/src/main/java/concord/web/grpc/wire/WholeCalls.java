@@ -30,8 +30,6 @@ final class WholeCalls {
     private static final int FRAME_BYTES = 16_384;
 
     private static final int WINDOW_BYTES = 65_535;
-    private static final int INITIAL_WINDOW_SIZE = 4;
-    private static final int SETTING_BYTES = 6;
 
     /// The connection that runs the calls.
     interface Host {
@@ -105,35 +103,27 @@ final class WholeCalls {
 
     /// Whether [#sees] needs the payload of this frame. Helidon rejects one of the wrong size.
     static boolean mustSee(byte[] bytes, int at) {
-        int length = Frame.length(bytes, at);
-        return switch (Frame.type(bytes, at)) {
-            case Frame.SETTINGS -> length <= FRAME_BYTES && length % SETTING_BYTES == 0;
-            case Frame.WINDOW_UPDATE -> length == Integer.BYTES;
-            default -> false;
-        };
+        return Frame.type(bytes, at) == Frame.WINDOW_UPDATE
+                && Frame.length(bytes, at) == Integer.BYTES;
+    }
+
+    /// Sets the window with which a call begins, from the client's settings.
+    void initialWindow(int bytes) {
+        initialWindow = bytes;
     }
 
     /// Applies a frame of the client.
     ///
     /// @return whether it belongs to one of these calls, and so must not reach Helidon
     boolean sees(byte[] bytes, int at) {
-        int type = Frame.type(bytes, at);
-        int payload = at + Frame.HEADER_BYTES;
-        if (type == Frame.SETTINGS && mustSee(bytes, at)) {
-            for (int i = payload; i < Frame.end(bytes, at); i += SETTING_BYTES) {
-                if (bytes[i] == 0 && bytes[i + 1] == INITIAL_WINDOW_SIZE) {
-                    initialWindow = Frame.integer(bytes, i + 2);
-                }
-            }
-        }
         Whole call = calls.get(Frame.stream(bytes, at));
         if (call == null) {
             return false;
         }
-        if (type == Frame.RST_STREAM) {
+        if (Frame.type(bytes, at) == Frame.RST_STREAM) {
             call.reset();
-        } else if (type == Frame.WINDOW_UPDATE && mustSee(bytes, at)) {
-            call.grant(Frame.integer(bytes, payload) & Integer.MAX_VALUE);
+        } else if (mustSee(bytes, at)) {
+            call.grant(Frame.integer(bytes, at + Frame.HEADER_BYTES) & Integer.MAX_VALUE);
         }
         return true;
     }
