@@ -68,7 +68,7 @@
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <protobuf.version>4.31.1</protobuf.version>
     <!-- Also in concord-web's LibraryCheck. -->
-    <grpc.version>1.73.0</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <!-- The version that grpc-core needs. -->
     <perfmark.version>0.27.0</perfmark.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>

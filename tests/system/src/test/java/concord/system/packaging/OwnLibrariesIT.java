@@ -94,7 +94,7 @@ class OwnLibrariesIT {
                     java-3.25            ; 3.25.8.* list concord-web before it           ; ^works
                     java-4.36            ; ^works                                        ; 4.36.2.* before concord-web
                     perfmark|grpc.*1.60  ; ^works                                        ; ^works
-                    perfmark|grpc.*1.82  ; ^works                                        ; 1.82.0.* before concord-web
+                    perfmark|grpc.*1.82  ; ^works                                        ; ^works
                     """)
     void itWorksOrStopsAtItsStartWithTheRemedy(String library, String before, String after)
             throws IOException {
