@@ -33,7 +33,7 @@ public final class LegalFiles {
             libraries, one file for each jar. An indented library is contained, whole or in
             part, in the one above it. sbom.cdx.json has the same list in CycloneDX.
 
-            Concord modifies Apache Ratis; the modified classes are in modules/third-party/ratis of its sources.
+            Concord modifies Apache Ratis and RE2/J. ../NOTICE lists the changes.
 
             java.*, jdk.*
             """;

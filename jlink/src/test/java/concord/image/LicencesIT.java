@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 class LicencesIT {
 
     private static final Path LEGAL = Image.PATH.resolve("legal");
+    private static final Path RATIS =
+            Image.ROOT.resolve("jlink/target/modules/thirdparty-ratis.jar");
 
     @Test
     void theImageListsEveryModuleThatIsNotPartOfTheJdk() throws IOException {
@@ -88,16 +90,24 @@ class LicencesIT {
         for (Path jar : jars) {
             String name = jar.getFileName().toString();
             boolean isBsd = name.contains("thirdparty-protobuf") || name.contains("re2j");
-            String text = licence(jar);
+            String text = read(jar, "META-INF/LICENSE");
             assertTrue(text.contains(isBsd ? "Neither the name of" : "Apache License"), name);
         }
-        String ratis = licence(Image.ROOT.resolve("jlink/target/modules/thirdparty-ratis.jar"));
+        String ratis = read(RATIS, "META-INF/LICENSE");
         assertTrue(ratis.contains("Protocol Buffers"), "the licence of its shaded protobuf");
     }
 
-    private static String licence(Path jar) throws IOException {
+    @Test
+    void theImageAndThePatchedRatisHaveTheNotice() throws IOException {
+        String ours = Files.readString(Image.ROOT.resolve("NOTICE"));
+        assertEquals(ours, Files.readString(Image.PATH.resolve("NOTICE")));
+        String notice = read(RATIS, "META-INF/NOTICE");
+        assertTrue(notice.startsWith("Apache Ratis") && notice.endsWith(ours), notice);
+    }
+
+    private static String read(Path jar, String name) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
-            var entry = file.getJarEntry("META-INF/LICENSE");
+            var entry = file.getJarEntry(name);
             assertNotNull(entry, jar.toString());
             try (InputStream in = file.getInputStream(entry)) {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8);
