@@ -62,13 +62,22 @@ final class Inventory {
         return libraries;
     }
 
-    private Library withContents(Library library) {
-        Pom pom = poms.get(library.name());
+    /// The libraries that Concord has repackaged into a jar; none if the jar is not Concord's.
+    ///
+    /// @param name the jar's `group:artifact`
+    List<Library> repackagedIn(String name) {
+        List<Library> contents = new ArrayList<>();
+        Pom pom = poms.get(name);
         if (pom != null) {
-            List<Library> contents = new ArrayList<>();
             pom.unpacked().forEach(jar -> contents.add(withContents(jar)));
-            pom.relocated().forEach(project -> contents.addAll(withContents(project).contents()));
-            return library.containing(contents);
+            pom.relocated().forEach(other -> contents.addAll(repackagedIn(other.name())));
+        }
+        return contents;
+    }
+
+    private Library withContents(Library library) {
+        if (poms.containsKey(library.name())) {
+            return library.containing(repackagedIn(library.name()));
         }
         Library known = shaded.getOrDefault(library.name(), library);
         if (!known.version().equals(library.version())) {

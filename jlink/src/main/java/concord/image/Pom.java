@@ -14,14 +14,22 @@ import org.xml.sax.SAXException;
 /// The pom of one of Concord's modules, read for the libraries that it copies into its jar.
 final class Pom {
 
+    private static final String CLASSES = "/target/classes";
+
+    private final Path file;
     private final Element project;
     private final Element root;
 
     /// @param file the pom
     /// @param root the root pom, for the versions that are defined there
     Pom(Path file, Path root) {
+        this(file, parse(root));
+    }
+
+    private Pom(Path file, Element root) {
+        this.file = file;
         this.project = parse(file);
-        this.root = parse(root);
+        this.root = root;
     }
 
     /// Its `group:artifact`.
@@ -34,11 +42,14 @@ final class Pom {
         return descendants(project, "artifactItem").map(this::library).toList();
     }
 
-    /// The modules whose classes it copies into other packages. It depends on their poms only.
-    List<Library> relocated() {
-        return descendants(project, "dependency")
-                .filter(dependency -> child(dependency, "type").equals("pom"))
-                .map(this::library)
+    /// The modules whose classes it copies from their build folders into other packages.
+    List<Pom> relocated() {
+        return Stream.concat(
+                        descendants(project, "relocate.from").map(Element::getTextContent),
+                        descendants(project, "fileset").map(set -> set.getAttribute("dir")))
+                .filter(folder -> folder.endsWith(CLASSES))
+                .map(folder -> file.resolveSibling(folder.replace(CLASSES, "/pom.xml")))
+                .map(other -> new Pom(other, root))
                 .toList();
     }
 
@@ -48,9 +59,6 @@ final class Pom {
     }
 
     private String resolve(String version) {
-        if (version.equals("${project.version}")) {
-            return child(root, "version");
-        }
         if (!version.startsWith("${")) {
             return version;
         }

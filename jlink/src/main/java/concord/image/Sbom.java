@@ -37,7 +37,7 @@ final class Sbom {
                 .putArray("licenses")
                 .addObject()
                 .put("expression", JDK_LICENCE);
-        libraries.forEach(library -> describe(library, components.addObject()));
+        add(libraries, bom);
         return bom.toPrettyString() + "\n";
     }
 
@@ -50,8 +50,13 @@ final class Sbom {
         component.put("purl", library.purl());
         ObjectNode licence = component.putArray("licenses").addObject().putObject("license");
         licence.put("id", licences.identifier(library));
-        for (Library inner : library.contents()) {
-            describe(inner, component.withArrayProperty("components").addObject());
+        add(library.contents(), component);
+    }
+
+    /// Adds libraries to the components of a document or of a component.
+    void add(Collection<Library> libraries, ObjectNode parent) {
+        for (Library library : libraries) {
+            describe(library, parent.withArrayProperty("components").addObject());
         }
     }
 }
