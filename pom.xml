@@ -103,6 +103,7 @@
     <antrun.plugin.version>3.2.0</antrun.plugin.version>
     <clean.plugin.version>3.5.0</clean.plugin.version>
     <compiler.plugin.version>3.16.0</compiler.plugin.version>
+    <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
     <dependency.plugin.version>3.11.0</dependency.plugin.version>
     <deploy.plugin.version>3.2.0</deploy.plugin.version>
     <enforcer.plugin.version>3.7.0</enforcer.plugin.version>
@@ -132,6 +133,8 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- Skips the sources and javadoc that are built only because Maven Central asks for them. -->
+    <central.skip>true</central.skip>
     <!-- `true` where tests mostly wait, for members or for time: their classes run side by side. -->
     <tests.parallel>false</tests.parallel>
     <!-- The lock-free parts race for a minute or more. -->
@@ -612,6 +615,44 @@
       <properties>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
+    </profile>
+    <!-- For scripts/release, together with `release`. -->
+    <profile>
+      <id>central</id>
+      <properties>
+        <central.skip>false</central.skip>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Generated code has faulty comments. `release` alone checks all others. -->
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <doclint>none</doclint>
+              <failOnWarnings>false</failOnWarnings>
+            </configuration>
+          </plugin>
+          <!-- Lists a jar's dependencies. JarSboms then adds the repackaged libraries. -->
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>${cyclonedx.plugin.version}</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <schemaVersion>1.6</schemaVersion>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The tests and checks that `./build verify` leaves out: `./build verify -Plong`. -->
     <profile>

@@ -17,7 +17,7 @@
   <properties>
     <!-- Guava has annotations that are not on the module path; generated messages are Serializable. -->
     <compiler.lint>all,-classfile,-serial</compiler.lint>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.javadoc.skip>${central.skip}</maven.javadoc.skip>
     <test.modules>java.net.http</test.modules>
     <test.jvm.args>--sun-misc-unsafe-memory-access=allow --add-modules ${test.modules} --add-reads concord.etcd=${test.modules}</test.jvm.args>
   </properties>

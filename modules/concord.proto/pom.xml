@@ -17,7 +17,7 @@
   <properties>
     <!-- Most of it is generated. -->
     <compiler.lint>none</compiler.lint>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.javadoc.skip>${central.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>
