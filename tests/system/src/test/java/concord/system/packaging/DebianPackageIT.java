@@ -52,7 +52,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void theUnitIsWhatSystemdUnderstandsAndStartsHoweverOftenItFails() throws Exception {
+    void theUnitIsWhatSystemdUnderstandsAndGivesUpOnAMemberThatCannotStart() throws Exception {
         Path unit = SCRIPTS.resolve("concord.service");
         String installed = Files.readString(unit).replace("/usr/bin/concord", "/bin/true");
         Path file = Files.writeString(directory.resolve("concord.service"), installed);
@@ -61,7 +61,17 @@ class DebianPackageIT {
 
         assertEquals(0, verified.code(), verified.said());
         assertFalse(verified.said().contains("concord.service:"), verified.said());
-        assertTrue(installed.contains("\nStartLimitIntervalSec=0\n"), installed);
+        // The limit is reached only if that many attempts fit in its interval.
+        long attempts = number(installed, "StartLimitBurst=(\\d+)");
+        long attemptSeconds = 120 + number(installed, "RestartSec=(\\d+)s");
+        long intervalSeconds = 3600 * number(installed, "StartLimitIntervalSec=(\\d+)h");
+        assertTrue(attempts > 0 && attempts * attemptSeconds < intervalSeconds, installed);
+        // A member that waits for its first cluster does not extend the timeout.
+        assertTrue(installed.contains("\nType=notify\nTimeoutStartSec=infinity\n"), installed);
+    }
+
+    private static long number(String unit, String line) {
+        return Long.parseLong(ContainerFilesTest.found("(?m)^" + line + "$", unit).group(1));
     }
 
     @Test
