@@ -1,13 +1,17 @@
-# Concord in a container. The context is the folder that has the archive of a release or of a build
-# with -Darchive (jlink/target):
-#   docker build -f deploy/docker/Dockerfile --build-arg VERSION=0.2.0 -t concord jlink/target
-FROM debian:trixie-slim
+# Concord in a container. In the root of the repository, run:
+#   docker build -f deploy/docker/Dockerfile -t concord:0.2.0 .
 
-ARG VERSION
-ADD concord-${VERSION}.tar.gz /opt/
+# Concord brings the Java runtime that built it, so the build must run on the container's platform.
+FROM maven:3.9-eclipse-temurin-25 AS build
+WORKDIR /source
+COPY . .
+RUN ./build -Dquick -Dmaven.test.skip=true -pl jlink -am package
+
+FROM debian:bookworm-slim
+COPY --from=build /source/jlink/target/image /opt/concord
 
 # An unprivileged user without a login shell owns the data directory.
-RUN ln -s "/opt/concord-${VERSION}/bin/concord" /usr/local/bin/concord \
+RUN ln -s /opt/concord/bin/concord /usr/local/bin/concord \
     && groupadd --system --gid 10001 concord \
     && useradd --system --uid 10001 --gid concord --no-create-home --home-dir /data --shell /usr/sbin/nologin concord \
     && install -d -m 0700 -o concord -g concord /data

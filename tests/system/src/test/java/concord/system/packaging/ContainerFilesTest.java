@@ -2,13 +2,18 @@ package concord.system.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
 import concord.image.Image;
+import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,17 +34,17 @@ class ContainerFilesTest {
     private static final String SECRET =
             "kubectl create secret generic concord --from-literal=root-token=(.*)";
 
-    private static String text(String file) throws IOException {
+    static String text(String file) throws IOException {
         return Files.readString(Image.ROOT.resolve(file));
     }
 
-    private static MatchResult found(String pattern, String text) {
+    static MatchResult found(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow();
     }
 
     /// The variables that a manifest or Compose file sets, with a value for each secret.
     static Map<String, String> variables(String file) throws IOException {
-        return Pattern.compile("(?m)^[^#$\\n]*?(CONCORD_\\w+)(?:(?:: |, value: )\"?([\\w.:-]+))?")
+        return Pattern.compile("(?m)^[^#$\\n]*?(CONCORD_\\w+)(?:(?:: |, value: )\"?([\\w.:/-]+))?")
                 .matcher(text(file))
                 .results()
                 .collect(
@@ -73,6 +79,26 @@ class ContainerFilesTest {
                         .sorted()
                         .toList(),
                 texts.keySet().stream().filter(it -> it.startsWith("cluster.")).sorted().toList());
+    }
+
+    @Test
+    void theSettingsOfTheManualStartNoMemberWithoutASecretOfItsOwn(@TempDir Path directory)
+            throws IOException {
+        Map<String, String> texts = new HashMap<>(Map.of("data.dir", directory.toString()));
+        Pattern.compile("(?m)^  ([a-z-]+): (.*)")
+                .matcher(found("(?s)```yaml(.*?)```", text("docs/autopilot.md")).group(1))
+                .results()
+                .forEach(it -> texts.put("cluster." + it.group(1), it.group(2)));
+        // A member that accepted the secret would give up, and would ask no name server.
+        texts.put("cluster.open-timeout", "1s");
+        texts.put("raft.host", "127.0.0.1");
+        texts.put("raft.port", FreePorts.find(1).getFirst().toString());
+        texts.put("cluster.dns-name", "127.0.0.1");
+
+        var refused =
+                assertThrows(ConcordException.class, () -> Concord.open(Settings.parse(texts)));
+
+        assertTrue(refused.toString().contains("cluster.secret"), refused::toString);
     }
 
     @Test
