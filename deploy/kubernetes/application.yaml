@@ -1,5 +1,6 @@
 # A Spring Boot application that embeds Concord, with Actuator. Replace the name "shop" and the image.
-# The data lives only as long as a majority of the voters does. Create the secret, then apply this file:
+# Only the backups outlive the pods. After a lost majority, delete no pod before you have read
+# docs/recovery.md. Create the secret, then apply this file:
 #   kubectl create secret generic shop --from-literal=cluster-secret="$(openssl rand -hex 32)"
 #   kubectl apply -f deploy/kubernetes/application.yaml
 apiVersion: v1
@@ -32,14 +33,14 @@ metadata:
   labels: {app.kubernetes.io/name: shop}
 automountServiceAccountToken: false
 ---
-# Nodes are drained one pod at a time, so that a majority stays.
+# The share is rounded up: a drain takes one pod of three, and none of one or two.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: shop
   labels: {app.kubernetes.io/name: shop}
 spec:
-  maxUnavailable: 1
+  minAvailable: 66%
   selector:
     matchLabels: {app.kubernetes.io/name: shop}
 ---
@@ -62,6 +63,18 @@ spec:
       ports:
         - {protocol: TCP, port: raft}
 ---
+# All pods share the backups. They stay Pending unless the storage class offers ReadWriteMany, and
+# user 10001 must be able to write there. `kubectl delete -f` deletes this volume too.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: shop-backups
+  labels: {app.kubernetes.io/name: shop}
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 10Gi}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -78,6 +91,13 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: shop}
+      annotations:
+        # The cluster autoscaler otherwise never empties a node with such a pod.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,tmp
+        # A member cannot leave through a sidecar that has already stopped. The secret encrypts
+        # this traffic.
+        traffic.sidecar.istio.io/excludeInboundPorts: "7000"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "7000"
     spec:
       serviceAccountName: shop
       automountServiceAccountToken: false
@@ -119,6 +139,11 @@ spec:
             - name: CONCORD_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: shop, key: cluster-secret}
+            # Hourly backups are kept for two days. A new cluster starts from the newest.
+            - {name: CONCORD_BACKUP_DIR, value: /backups}
+            - {name: CONCORD_BACKUP_INTERVAL, value: 1h}
+            - {name: CONCORD_BACKUP_KEEP_DAYS, value: "2"}
+            - {name: CONCORD_BACKUP_RESTORE_IF_EMPTY, value: "true"}
             - {name: CONCORD_DATA_DIR, value: /data}
             - {name: SERVER_ADDRESS, value: 0.0.0.0}
           # The pod keeps answering while it is removed from the service. Otherwise clients that
@@ -149,9 +174,12 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: backups, mountPath: /backups}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: data
           emptyDir: {}
+        - name: backups
+          persistentVolumeClaim: {claimName: shop-backups}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}

@@ -1,5 +1,6 @@
-# Instances of Concord that come and go, without volumes: the cluster manages its own members. The
-# data lives only as long as one instance does. Create the secret, then apply this file:
+# Instances of Concord that come and go: the cluster manages its own members. Only the backups
+# outlive the pods. After a lost majority, delete no pod before you have read docs/recovery.md.
+# Create the secret, then apply this file:
 #   kubectl create secret generic concord-autopilot --from-literal=cluster-secret="$(openssl rand -hex 32)" \
 #     --from-literal=root-token="ccd_$(openssl rand -base64 32 | tr '/+' '_-' | tr -d '=')"
 #   kubectl apply -f deploy/kubernetes/autopilot.yaml
@@ -12,7 +13,8 @@ metadata:
 spec:
   selector: {app.kubernetes.io/name: concord-autopilot}
   ports:
-    - {name: http, port: 4000, targetPort: http}
+    # The port also serves gRPC, which a mesh would break by carrying it as HTTP/1.1.
+    - {name: http, port: 4000, targetPort: http, appProtocol: tcp}
 ---
 # This name resolves to all members, ready or not. They use it to discover each other.
 apiVersion: v1
@@ -35,14 +37,14 @@ metadata:
   labels: {app.kubernetes.io/name: concord-autopilot}
 automountServiceAccountToken: false
 ---
-# Nodes are drained one pod at a time, so each vote finds a successor.
+# The share is rounded up: a drain takes one pod of three, and none of one or two.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: concord-autopilot
   labels: {app.kubernetes.io/name: concord-autopilot}
 spec:
-  maxUnavailable: 1
+  minAvailable: 66%
   selector:
     matchLabels: {app.kubernetes.io/name: concord-autopilot}
 ---
@@ -72,6 +74,18 @@ spec:
       ports:
         - {protocol: TCP, port: metrics}
 ---
+# All pods share the backups. They stay Pending unless the storage class offers ReadWriteMany, and
+# user 10001 must be able to write there. `kubectl delete -f` deletes this volume too.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: concord-autopilot-backups
+  labels: {app.kubernetes.io/name: concord-autopilot}
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 10Gi}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -88,6 +102,13 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: concord-autopilot}
+      annotations:
+        # The cluster autoscaler otherwise never empties a node with such a pod.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data,tmp
+        # A member cannot leave through a sidecar that has already stopped. The secret encrypts
+        # this traffic.
+        traffic.sidecar.istio.io/excludeInboundPorts: "7000"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "7000"
     spec:
       serviceAccountName: concord-autopilot
       automountServiceAccountToken: false
@@ -107,6 +128,7 @@ spec:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
           matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {app.kubernetes.io/name: concord-autopilot}
@@ -129,6 +151,11 @@ spec:
             - name: CONCORD_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: concord-autopilot, key: cluster-secret}
+            # Hourly backups are kept for two days. A new cluster starts from the newest.
+            - {name: CONCORD_BACKUP_DIR, value: /backups}
+            - {name: CONCORD_BACKUP_INTERVAL, value: 1h}
+            - {name: CONCORD_BACKUP_KEEP_DAYS, value: "2"}
+            - {name: CONCORD_BACKUP_RESTORE_IF_EMPTY, value: "true"}
             - {name: CONCORD_METRICS_HOST, value: 0.0.0.0}
             - {name: CONCORD_AUTH_ENABLED, value: "true"}
             - name: CONCORD_ROOT_TOKEN
@@ -155,7 +182,8 @@ spec:
             httpGet: {path: /readyz, port: metrics}
             periodSeconds: 2
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
+            # Under disk pressure, pods that exceed their request are evicted first, despite the budget.
+            requests: {cpu: 500m, memory: 1Gi, ephemeral-storage: 2Gi}
             limits: {memory: 1Gi}
           securityContext:
             allowPrivilegeEscalation: false
@@ -163,9 +191,12 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: backups, mountPath: /backups}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: data
           emptyDir: {}
+        - name: backups
+          persistentVolumeClaim: {claimName: concord-autopilot-backups}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}

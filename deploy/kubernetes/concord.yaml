@@ -10,7 +10,8 @@ metadata:
 spec:
   selector: {app.kubernetes.io/name: concord}
   ports:
-    - {name: http, port: 4000, targetPort: http}
+    # The port also serves gRPC, which a mesh would break by carrying it as HTTP/1.1.
+    - {name: http, port: 4000, targetPort: http, appProtocol: tcp}
 ---
 # This name resolves to all members, ready or not. They use it to discover each other.
 apiVersion: v1
@@ -102,6 +103,7 @@ spec:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels: {app.kubernetes.io/name: concord}
       containers:
@@ -119,6 +121,9 @@ spec:
             - {name: CONCORD_CLUSTER_DISCOVERY, value: dns}
             - {name: CONCORD_CLUSTER_DNS_NAME, value: "concord-members:7000"}
             - {name: CONCORD_CLUSTER_BOOTSTRAP_EXPECT, value: "3"}
+            # Set this to "true" once the cluster has formed. Pods with empty volumes then wait,
+            # instead of forming a new, empty cluster.
+            - {name: CONCORD_CLUSTER_JOIN_ONLY, value: "false"}
             - {name: CONCORD_METRICS_HOST, value: 0.0.0.0}
             - {name: CONCORD_AUTH_ENABLED, value: "true"}
             - name: CONCORD_ROOT_TOKEN

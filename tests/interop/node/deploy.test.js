@@ -96,6 +96,28 @@ test('a pod of the Deployment has a successor and time to leave', () => {
   assert.ok(template.spec.terminationGracePeriodSeconds - pause >= 25);
 });
 
+test('a drain takes one pod of three, and none of a smaller Deployment', () => {
+  for (const file of FILES.slice(1)) {
+    const { minAvailable } = manifests(file).find(({ kind }) => kind === 'PodDisruptionBudget').spec;
+    const evictable = (pods) => pods - Math.ceil((pods * Number(minAvailable.match(/^(\d+)%$/)[1])) / 100);
+    assert.deepEqual([1, 2, 3, 4].map(evictable), [0, 0, 1, 1], file);
+  }
+});
+
+test('the pods of a Deployment share a volume for backups, and keep Raft out of a mesh', () => {
+  for (const file of FILES.slice(1)) {
+    const objects = manifests(file);
+    const { metadata, spec } = workload(objects).spec.template;
+    const [{ env, ports, volumeMounts }] = spec.containers;
+    const directory = env.find(({ name }) => name === 'CONCORD_BACKUP_DIR').value;
+    const mount = volumeMounts.find(({ mountPath }) => mountPath === directory);
+    const { claimName } = spec.volumes.find(({ name }) => name === mount.name).persistentVolumeClaim;
+    assert.deepEqual(objects.find((it) => it.metadata.name === claimName).spec.accessModes, ['ReadWriteMany']);
+    const raft = String(ports.find(({ name }) => name === 'raft').containerPort);
+    ['In', 'Out'].forEach((way) => assert.equal(metadata.annotations[`traffic.sidecar.istio.io/exclude${way}boundPorts`], raft));
+  }
+});
+
 const compose = () => parse(readFileSync(join(deploy, 'docker', 'compose.yaml'), 'utf8'));
 
 test('the Compose file follows the specification, and can be scaled', () => {
@@ -104,6 +126,7 @@ test('the Compose file follows the specification, and can be scaled', () => {
   assert.ok(valid(file), JSON.stringify(valid.errors));
   const service = file.services[file.services.concord.environment.CONCORD_CLUSTER_DNS_NAME];
   assert.deepEqual([service.container_name, service.hostname, service.volumes], [undefined, undefined, undefined]);
+  assert.equal(service.restart, 'unless-stopped');
   service.stop_grace = '30s';
   assert.ok(!valid(file));
 });
