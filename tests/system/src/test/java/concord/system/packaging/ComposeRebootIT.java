@@ -2,6 +2,7 @@ package concord.system.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.system.packaging.Containers.Container;
 import concord.testkit.Await;
@@ -31,22 +32,19 @@ class ComposeRebootIT {
                         .group(1);
         try (Containers containers =
                 new Containers(directory, ContainerFilesTest.variables(FILE))) {
-            boot(containers, 0);
+            boot(containers, check, 0);
             containers.await(containers.listed().getFirst(), "concord put a before -o json", "rev");
 
             containers.stop();
-            boot(containers, 1);
+            boot(containers, check, 1);
             containers.await(
                     containers.listed().getFirst(), "concord put b between -o json", "rev");
 
             containers.kill();
-            boot(containers, 2);
+            boot(containers, check, 2);
             List<Container> all = containers.listed();
             containers.await(all.get(1), "concord get a", "before");
             containers.await(all.get(2), "concord get b", "between");
-            for (Container it : all) {
-                Await.until("its health", () -> isHealthy(containers, it, check));
-            }
 
             all.stream().skip(1).forEach(it -> it.process().kill().end());
             assertFalse(isHealthy(containers, all.getLast(), check));
@@ -54,12 +52,31 @@ class ComposeRebootIT {
         }
     }
 
-    private static void boot(Containers containers, int shift) throws IOException {
+    private static void boot(Containers containers, String check, int shift) throws IOException {
         assertEquals(List.of(), containers.listed());
         for (int i = 0; i < 3; i++) {
             containers.start("concord-" + i, 1 + (i + shift) % 3);
         }
+        Await.until(
+                () -> "healthy containers",
+                Containers.PATIENCE,
+                () -> {
+                    restartFailed(containers);
+                    return containers.listed().stream()
+                            .allMatch(it -> isHealthy(containers, it, check));
+                });
         containers.awaitTolerance();
+    }
+
+    /// The restart policy. A member at a new address exits if the leader's check of it fails.
+    private static void restartFailed(Containers containers) {
+        for (Container it : containers.listed()) {
+            if (!it.process().isAlive()) {
+                String log = it.process().end().err();
+                assertTrue(log.contains("cannot reach that address"), log);
+                containers.restart(it);
+            }
+        }
     }
 
     private static boolean isHealthy(Containers containers, Container container, String check) {
