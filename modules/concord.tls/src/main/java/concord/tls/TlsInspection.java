@@ -40,6 +40,13 @@ public final class TlsInspection {
         return TlsMaterial.name(firstToExpire());
     }
 
+    /// Returns whether no certificate expires before the first of the trusted CAs does.
+    public boolean endsWithAuthority() {
+        Instant until = until();
+        return material.authorities().stream()
+                .anyMatch(it -> it.getNotAfter().toInstant().equals(until));
+    }
+
     private X509Certificate certificate() {
         return material.chain().getFirst();
     }

@@ -89,21 +89,20 @@ final class Examination {
     }
 
     private void certificates(List<Finding> findings) {
-        CertificateCheck check = new CertificateCheck(Instant.now());
-        check.ofServer(
-                        member.file("tls.cert"),
-                        member.file("tls.key"),
-                        member.text("tls.client-auth").equals("none")
-                                ? Optional.empty()
-                                : member.file("tls.client-ca"),
-                        Optional.of(member.text("http.host")).filter(host -> !isEverywhere(host)))
+        CertificateCheck check = new CertificateCheck(Instant.now(), this::tlsFile);
+        check.ofServer("tls", Optional.of(member.text("http.host")).filter(it -> !isEverywhere(it)))
                 .ifPresent(findings::add);
-        check.ofMember(
-                        member.file("raft.tls.cert"),
-                        member.file("raft.tls.key"),
-                        member.file("raft.tls.ca"),
-                        raftHost())
-                .ifPresent(findings::add);
+        check.ofServer("etcd.tls", Optional.empty()).ifPresent(findings::add);
+        check.ofMember(raftHost()).ifPresent(findings::add);
+        check.ofMemberAsClient().ifPresent(findings::add);
+    }
+
+    /// A port that asks for no client certificate does not read its `client-ca`.
+    private Optional<TlsFile> tlsFile(String setting) {
+        boolean isUnused =
+                setting.endsWith(".client-ca")
+                        && member.text(setting.replace("-ca", "-auth")).equals("none");
+        return isUnused ? Optional.empty() : member.file(setting);
     }
 
     /// Returns the host that other members connect to.

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,17 +45,26 @@ class CertificateCheckTest {
         Files.writeString(directory.resolve(name + ".key"), keyed.keyPem());
     }
 
-    private Optional<TlsFile> file(String setting, String name) {
-        return Optional.of(new TlsFile(setting, directory.resolve(name)));
+    /// @param names the name of each setting's file
+    private CertificateCheck check(Instant now, Map<String, String> names) {
+        return new CertificateCheck(
+                now,
+                setting ->
+                        Optional.ofNullable(names.get(setting))
+                                .map(name -> new TlsFile(setting, directory.resolve(name))));
     }
 
     private Optional<Finding> member(Instant now, String key, String host) {
-        return new CertificateCheck(now)
-                .ofMember(
-                        file("raft.tls.cert", "n1.pem"),
-                        file("raft.tls.key", key),
-                        file("raft.tls.ca", "ca.pem"),
-                        Optional.of(host));
+        return check(
+                        now,
+                        Map.of(
+                                "raft.tls.cert",
+                                "n1.pem",
+                                "raft.tls.key",
+                                key,
+                                "raft.tls.ca",
+                                "ca.pem"))
+                .ofMember(Optional.of(host));
     }
 
     @Test
@@ -69,25 +79,14 @@ class CertificateCheckTest {
 
     @Test
     void nothingSetIsNothingToSay() {
-        assertEquals(
-                Optional.empty(),
-                new CertificateCheck(NOW)
-                        .ofServer(
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty()));
+        assertEquals(Optional.empty(), check(NOW, Map.of()).ofServer("tls", Optional.empty()));
     }
 
     @Test
     void aKeyWithoutItsCertificateIsReported() {
         Finding finding =
-                new CertificateCheck(NOW)
-                        .ofServer(
-                                Optional.empty(),
-                                file("tls.key", "n1.key"),
-                                Optional.empty(),
-                                Optional.empty())
+                check(NOW, Map.of("tls.key", "n1.key"))
+                        .ofServer("tls", Optional.empty())
                         .orElseThrow();
 
         assertEquals(
@@ -135,13 +134,65 @@ class CertificateCheckTest {
 
         assertEquals(
                 Finding.State.WARNING,
-                new CertificateCheck(NOW)
-                        .ofServer(
-                                file("tls.cert", "n1.pem"),
-                                file("tls.key", "n1.key"),
-                                Optional.empty(),
-                                Optional.of("n2.test"))
+                check(NOW, Map.of("tls.cert", "n1.pem", "tls.key", "n1.key"))
+                        .ofServer("tls", Optional.of("n2.test"))
                         .orElseThrow()
                         .state());
+    }
+
+    @Test
+    void theAdviceIsForWhatExpiresFirst() throws IOException {
+        Instant end = NOW.plus(Duration.ofDays(10));
+        write(
+                "n1",
+                authority.issue(
+                        new CertificatePlan("n1", List.of("n1.test"), true, true, FROM, end)));
+        assertEquals(
+                "replace the certificate; no restart is needed",
+                member(NOW, "n1.key", "n1.test").orElseThrow().advice());
+
+        // 'cert generate --ca' ends a certificate with its CA, so renewing it would gain nothing.
+        Files.writeString(
+                directory.resolve("ca.pem"),
+                authority.own().certificatePem()
+                        + new Authority("Old", FROM, end).own().certificatePem());
+        for (Instant now : List.of(NOW, end.plusSeconds(1))) {
+            String advice = member(now, "n1.key", "n1.test").orElseThrow().advice();
+            assertTrue(advice.startsWith("change the CA in raft.tls.ca: "), advice);
+        }
+    }
+
+    @Test
+    void aMemberMayHaveOneCertificateForEachDirection() throws IOException {
+        Instant end = NOW.plus(Duration.ofDays(10));
+        write(
+                "in",
+                authority.issue(
+                        new CertificatePlan("in", List.of("n1.test"), true, false, FROM, UNTIL)));
+        write(
+                "out",
+                authority.issue(new CertificatePlan("out", List.of(), false, true, FROM, end)));
+        CertificateCheck check =
+                check(
+                        NOW,
+                        Map.of(
+                                "raft.tls.cert",
+                                "in.pem",
+                                "raft.tls.key",
+                                "in.key",
+                                "raft.tls.ca",
+                                "ca.pem",
+                                "raft.tls.client-cert",
+                                "out.pem",
+                                "raft.tls.client-key",
+                                "out.key"));
+
+        assertEquals(
+                Finding.State.OK, check.ofMember(Optional.of("n1.test")).orElseThrow().state());
+        assertEquals(
+                Finding.State.FAILED, check.ofMember(Optional.of("n2.test")).orElseThrow().state());
+        assertEquals(
+                "CN=out until " + end + ", in less than 30 days",
+                check.ofMemberAsClient().orElseThrow().found());
     }
 }
