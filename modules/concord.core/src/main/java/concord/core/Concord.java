@@ -9,6 +9,7 @@ import concord.core.member.Release;
 import concord.core.observe.LogObserver;
 import concord.core.observe.Observers;
 import concord.core.spi.Arrival;
+import concord.core.spi.Certificates;
 import concord.core.spi.EndpointProvider;
 import concord.core.spi.EngineProvider;
 import concord.core.spi.Event;
@@ -272,6 +273,11 @@ public final class Concord implements AutoCloseable {
     /// The observer to which a server reports each network request; a no-op if none is installed.
     public RequestObserver requests() {
         return observers.seeingRequests();
+    }
+
+    /// Tells the observers which certificates a server uses, so that they can report their expiry.
+    public void tlsLoaded(Certificates certificates) {
+        observers.tlsLoaded(certificates);
     }
 
     /// The observers' pages, such as metrics. A server offers them to clients that may read the

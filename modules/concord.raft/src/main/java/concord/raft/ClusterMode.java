@@ -97,7 +97,7 @@ final class ClusterMode implements RaftMode {
         }
         NetworkSettings network = NetworkSettings.of(settings);
         network.requireFreePort();
-        GrpcTlsConfig tls = network.tls(parts.surroundings);
+        GrpcTlsConfig tls = network.tls(parts.surroundings, parts.observer::tlsLoaded);
         links =
                 new Links(
                         parts.node,

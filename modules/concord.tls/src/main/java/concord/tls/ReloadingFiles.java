@@ -1,6 +1,7 @@
 package concord.tls;
 
 import concord.core.ConcordException;
+import concord.core.spi.Certificates;
 import concord.core.spi.Surroundings;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// The files are checked for changes on access, at most once per second. While they are unusable,
 /// as happens briefly when they are replaced one by one, the last valid content stays in use and
 /// loading is retried.
-public final class ReloadingFiles {
+public final class ReloadingFiles implements Certificates {
 
     /// The minimum interval between checks for changes.
     public static final Duration PAUSE = Duration.ofSeconds(1);
@@ -100,6 +102,11 @@ public final class ReloadingFiles {
     /// Checks for changes and returns the number of successful loads, starting at 1.
     public long generation() {
         return current().generation();
+    }
+
+    @Override
+    public Map<String, List<X509Certificate>> inUse() {
+        return current().material().bySetting();
     }
 
     /// Returns the content for a new handshake.

@@ -12,7 +12,9 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
@@ -75,6 +77,14 @@ record TlsMaterial(
                             + "); use a matching pair, with the key's certificate first in its"
                             + " file");
         }
+    }
+
+    /// Returns the chain and the CAs, by the name of their setting.
+    Map<String, List<X509Certificate>> bySetting() {
+        Map<String, List<X509Certificate>> all = new HashMap<>();
+        files.certificate().ifPresent(file -> all.put(file.setting(), chain));
+        files.authority().ifPresent(file -> all.put(file.setting(), authorities));
+        return all;
     }
 
     /// Returns the problems for which peers will reject the certificates.

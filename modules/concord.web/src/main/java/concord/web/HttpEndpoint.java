@@ -99,7 +99,7 @@ public final class HttpEndpoint implements Endpoint {
         return start(
                 settings,
                 address(settings),
-                ListenerTls.HTTP.of(settings),
+                ListenerTls.HTTP.of(settings, concord::tlsLoaded),
                 new Served(
                         Api.routes(concord),
                         GrpcServices.methods(concord),
@@ -125,7 +125,12 @@ public final class HttpEndpoint implements Endpoint {
                         GrpcServices.withHealth(concord, calls),
                         concord.requests(),
                         concord::heldBytes);
-        return start(settings, address, tls.flatMap(it -> it.of(settings)), served, PATIENCE);
+        return start(
+                settings,
+                address,
+                tls.flatMap(it -> it.of(settings, concord::tlsLoaded)),
+                served,
+                PATIENCE);
     }
 
     /// The content of a listener.
@@ -176,7 +181,7 @@ public final class HttpEndpoint implements Endpoint {
         return start(
                 settings,
                 address(settings),
-                ListenerTls.HTTP.of(settings),
+                ListenerTls.HTTP.of(settings, unobserved -> {}),
                 new Served(table, calls, observer, () -> 0),
                 patience);
     }

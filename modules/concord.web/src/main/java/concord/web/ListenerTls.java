@@ -3,6 +3,7 @@ package concord.web;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.spi.Certificates;
 import concord.core.spi.Surroundings;
 import concord.tls.Authority;
 import concord.tls.CertificatePlan;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
@@ -97,15 +99,16 @@ public final class ListenerTls {
 
     /// Builds the TLS configuration.
     ///
+    /// @param loaded receives the certificates, if they come from files
     /// @return empty if TLS is not configured
     /// @throws ConcordException.InvalidRequest if the settings are inconsistent
     /// @throws ConcordException.OpenFailed if a file is unusable; the message names the file and a
     ///   fix
-    Optional<Tls> of(Settings settings) {
-        return isOn(settings) ? Optional.of(tls(settings)) : Optional.empty();
+    Optional<Tls> of(Settings settings, Consumer<Certificates> loaded) {
+        return isOn(settings) ? Optional.of(tls(settings, loaded)) : Optional.empty();
     }
 
-    private Tls tls(Settings settings) {
+    private Tls tls(Settings settings, Consumer<Certificates> loaded) {
         var parameters = new SSLParameters(options.suites(settings), options.protocols(settings));
         parameters.setUseCipherSuitesOrder(true);
         parameters.setEndpointIdentificationAlgorithm(""); // a client is known by its certificate
@@ -129,6 +132,7 @@ public final class ListenerTls {
                         options.allowedNames(settings),
                         Surroundings.REAL,
                         System.getLogger("concord.web"));
+        loaded.accept(reloading);
         return tls.sslContext(reloading.context()).build();
     }
 

@@ -4,6 +4,7 @@ import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.audit.AuditTrail;
+import concord.core.spi.Certificates;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.ObserverProvider;
@@ -103,6 +104,11 @@ public final class Observers implements Observer {
                 System.getLogger("concord").log(Level.WARNING, "An observer has failed.", e);
             }
         }
+    }
+
+    @Override
+    public void tlsLoaded(Certificates certificates) {
+        all.forEach(observer -> observer.tlsLoaded(certificates));
     }
 
     /// Calls a listener with the reason when the member has stopped by itself.

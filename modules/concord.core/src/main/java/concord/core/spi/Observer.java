@@ -20,6 +20,12 @@ public interface Observer extends AutoCloseable {
         // most observers do not time the disk
     }
 
+    /// Signals that a port has loaded TLS files, which can happen before the member is ready.
+    /// Reloads are not signalled, so keep the argument and ask it later. The rules of [#on] apply.
+    default void tlsLoaded(Certificates certificates) {
+        // most observers do not watch for expiry
+    }
+
     /// Returns the observer of operations, if any. Called once, before the member opens. Without
     /// any such observer, operations incur no overhead.
     default Optional<OperationObserver> operations() {

@@ -3,6 +3,7 @@ package concord.raft.config;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.spi.Certificates;
 import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Surroundings;
 import concord.raft.discovery.CustomDiscovery;
@@ -24,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
@@ -227,7 +229,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
     ///
     /// @param cluster the id of its cluster, or empty
     public Links links(String cluster, Surroundings surroundings) {
-        GrpcTlsConfig tls = tls(surroundings);
+        GrpcTlsConfig tls = tls(surroundings, unobserved -> {});
         return new Links(
                 self.id(),
                 () -> cluster,
@@ -237,10 +239,14 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
 
     /// The TLS configuration between members, or null for plaintext. A secret alone turns it on
     /// only with the autopilot, since members of 0.1.0 have one for multicast and speak plaintext.
-    public @Nullable GrpcTlsConfig tls(Surroundings surroundings) {
+    ///
+    /// @param loaded receives the certificates, if they come from files
+    public @Nullable GrpcTlsConfig tls(Surroundings surroundings, Consumer<Certificates> loaded) {
         Optional<TlsFiles> files = files(settings);
         if (files.isPresent()) {
-            return MutualTls.open(files.get(), settings, surroundings, LOG).forGrpc();
+            MutualTls tls = MutualTls.open(files.get(), settings, surroundings, LOG);
+            tls.certificates().forEach(loaded);
+            return tls.forGrpc();
         }
         if (!settings.get(MemberFiles.CLIENT_CERT).toString().isEmpty()) {
             throw new ConcordException.InvalidRequest(

@@ -2,11 +2,13 @@ package concord.raft.tls;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.spi.Certificates;
 import concord.core.spi.Surroundings;
 import concord.tls.ReloadingFiles;
 import concord.tls.TlsFiles;
 import concord.tls.TlsOptions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -26,11 +28,13 @@ public final class MutualTls {
     public static final TlsOptions OPTIONS = new TlsOptions("raft.tls");
 
     private final Settings settings;
+    private final List<Certificates> certificates;
     private final X509ExtendedKeyManager keyManager;
     private final X509ExtendedTrustManager trustManager;
 
     private MutualTls(ReloadingFiles files, ReloadingFiles asClient, Settings settings) {
         this.settings = settings;
+        this.certificates = List.of(files, asClient);
         this.keyManager = files.keyManager(asClient);
         this.trustManager = files.trustManager();
     }
@@ -54,6 +58,11 @@ public final class MutualTls {
                                 files.authority(),
                                 asClient.isEmpty()));
         return new MutualTls(own, asClient.map(read).orElse(own), settings);
+    }
+
+    /// The certificates of incoming and of outgoing connections, which may be the same.
+    public List<Certificates> certificates() {
+        return certificates;
     }
 
     /// Presents this member's certificate.

@@ -20,9 +20,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -144,7 +146,10 @@ class MutualTlsTest {
     void selfSignedMembersMeetButCannotCheckNames() throws IOException {
         Map<String, String> texts = new HashMap<>(Map.of("raft.tls.self-signed", "true"));
         Supplier<GrpcTlsConfig> member =
-                () -> requireNonNull(NetworkSettings.of(Settings.parse(texts)).tls(surroundings));
+                () ->
+                        requireNonNull(
+                                NetworkSettings.of(Settings.parse(texts))
+                                        .tls(surroundings, _ -> {}));
         GrpcTlsConfig anyone = member.get();
         meet(anyone, member.get());
         texts.put("cluster.secret", "the-secret-of-this-test");
@@ -283,6 +288,7 @@ class MutualTlsTest {
             clock.advance(ReloadingFiles.PAUSE);
             assertEquals(Authority.serial(one), TlsHandshake.meet(server, client).ofServer());
         }
+        assertEquals(List.of(one.certificate()), inUse(serving, "raft.tls.cert"));
         assertEquals(1, log.lines().size(), log.lines()::toString);
         assertTrue(log.lines().getFirst().contains("the previous ones stay in use: raft.tls.key"));
 
@@ -294,6 +300,10 @@ class MutualTlsTest {
         Path written = Files.writeString(key.resolveSibling("new.pem"), renewed.keyPem());
         Files.move(written, key, StandardCopyOption.ATOMIC_MOVE);
         clock.advance(ReloadingFiles.PAUSE);
+        assertEquals(
+                List.of(renewed.certificate()),
+                inUse(serving, "raft.tls.cert"),
+                "without a handshake");
         assertEquals(Authority.serial(renewed), TlsHandshake.meet(server, client).ofServer());
         assertTrue(log.lines().getLast().startsWith("INFO "), log.lines()::toString);
     }
@@ -310,6 +320,10 @@ class MutualTlsTest {
         assertTrue(!alias.equals(next), next);
         assertEquals(one.key(), serving.keyManager().getPrivateKey(alias));
         assertEquals(one.certificate(), serving.keyManager().getCertificateChain(alias)[0]);
+    }
+
+    private static List<X509Certificate> inUse(MutualTls tls, String setting) {
+        return tls.certificates().getFirst().inUse().getOrDefault(setting, List.of());
     }
 
     private void assertMeets(SslContext server) throws IOException {

@@ -150,14 +150,15 @@ class SecretTlsTest {
 
     @Test
     void certificatesTakePrecedenceAndLoopbackNeedsNeither() throws IOException {
-        assertNull(NetworkSettings.of(settings(0, Map.of())).tls(Surroundings.REAL));
+        assertNull(NetworkSettings.of(settings(0, Map.of())).tls(Surroundings.REAL, _ -> {}));
 
         Map<String, String> texts = new HashMap<>(new Authority("ca").settings(directory, "n0"));
         texts.put("raft.host", "192.0.2.1");
         assertNotNull(NetworkSettings.of(settings(0, texts)));
         texts.put("cluster.secret", OLD);
         GrpcTlsConfig tls =
-                requireNonNull(NetworkSettings.of(settings(0, texts)).tls(Surroundings.REAL));
+                requireNonNull(
+                        NetworkSettings.of(settings(0, texts)).tls(Surroundings.REAL, _ -> {}));
         assertFalse(tls.getTrustManager().getTrustManager() instanceof SecretTls);
     }
 

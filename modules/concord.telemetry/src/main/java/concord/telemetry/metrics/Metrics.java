@@ -2,6 +2,7 @@ package concord.telemetry.metrics;
 
 import concord.core.Concord;
 import concord.core.Settings;
+import concord.core.spi.Certificates;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationObserver;
@@ -34,6 +35,7 @@ final class Metrics implements Observer, OperatorPage {
     private final OperationMetrics operations = new OperationMetrics();
     private final RequestMetrics requests = new RequestMetrics();
     private final EventMetrics events = new EventMetrics(InstantSource.system());
+    private final CertificateMetrics certificates = new CertificateMetrics();
     private final boolean hasEtcdNames;
     private volatile @Nullable Concord member;
 
@@ -56,6 +58,7 @@ final class Metrics implements Observer, OperatorPage {
             all.addAll(operations.collect());
             all.addAll(requests.collect());
             all.addAll(events.collect());
+            all.add(certificates.collect());
             Concord of = member;
             if (of != null) {
                 all.addAll(MemberMetrics.collect(of.vitals(), of.memory()));
@@ -91,6 +94,11 @@ final class Metrics implements Observer, OperatorPage {
     @Override
     public void logSynced(long nanos) {
         events.logSynced(nanos);
+    }
+
+    @Override
+    public void tlsLoaded(Certificates port) {
+        certificates.add(port);
     }
 
     @Override

@@ -3,6 +3,7 @@ package concord.telemetry.metrics;
 import concord.core.Concord;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.spi.Certificates;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.ObserverProvider;
@@ -95,6 +96,11 @@ public final class MetricsProvider implements ObserverProvider {
         @Override
         public void logSynced(long nanos) {
             metrics.logSynced(nanos);
+        }
+
+        @Override
+        public void tlsLoaded(Certificates certificates) {
+            metrics.tlsLoaded(certificates);
         }
 
         @Override
