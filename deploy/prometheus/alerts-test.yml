@@ -88,6 +88,8 @@ tests:
   - name: a member that is cut off does not speak for the cluster
     interval: 1m
     input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x240"
       - series: 'concord_cluster_failure_tolerance{job="concord", instance="n1"}'
         values: "1x10"
       - series: 'concord_cluster_voters_target{job="concord", instance="n1"}'
@@ -137,6 +139,8 @@ tests:
   - name: leader changes during a deployment are expected, and later ones are not
     interval: 1m
     input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x240"
       - series: 'concord_raft_leader_changes_total{job="concord", instance="n1"}'
         values: "1+1x40"
       - series: 'concord_autopilot_decision_timestamp_seconds{job="concord", instance="n1"}'
@@ -153,6 +157,8 @@ tests:
   - name: what is wrong for long enough is told, and nothing else
     interval: 1m
     input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x240"
       - series: 'concord_ready{job="concord", instance="n1"}'
         values: "1x3 0x30"
       - series: 'concord_raft_follower_lag_entries{job="concord", instance="n1", member="n3"}'
@@ -262,6 +268,8 @@ tests:
   - name: a schedule that has made no backup since the start is told
     interval: 1m
     input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x240"
       - series: 'concord_backup_interval_seconds{job="concord", instance="n1"}'
         values: "3600x180"
       - series: 'process_start_time_seconds{job="concord", instance="n1"}'
@@ -280,6 +288,8 @@ tests:
   - name: without a schedule no backup is missed
     interval: 1m
     input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x240"
       - series: 'concord_backup_interval_seconds{job="concord", instance="n1"}'
         values: "0x240"
       - series: 'process_start_time_seconds{job="concord", instance="n1"}'
@@ -290,3 +300,200 @@ tests:
       - expr: count by (alertname) (ALERTS)
         eval_time: 4h
         exp_samples: []
+
+  - name: all members are down, and then all targets are gone
+    interval: 1m
+    input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1 0x9 stale"
+      - series: 'up{job="concord", instance="n2"}'
+        values: "1x4 0x5 stale"
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="ConcordClusterDown"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="ConcordTargetsGone"}', value: 1}
+
+  - name: a running cluster does not hide the outage of another
+    interval: 1m
+    input_series:
+      - series: 'up{job="concord", cluster="a", instance="n1"}'
+        values: "1x60"
+      - series: 'up{job="concord", cluster="b", instance="n1"}'
+        values: "1x4 0x5 stale"
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="ConcordClusterDown", cluster="b"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="ConcordTargetsGone", cluster="b"}', value: 1}
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 1h
+        exp_samples:
+          - {labels: '{alertname="ConcordTargetsGone", cluster="b"}', value: 1}
+
+  - name: the only cluster is missed once, and not for having got its label
+    interval: 1m
+    input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x4 stale"
+      - series: 'up{job="concord", cluster="a", instance="n1"}'
+        values: "_x5 1x4 stale"
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="ConcordTargetsGone", cluster="a"}', value: 1}
+
+  - name: two leaders are an alert only if they last
+    interval: 1m
+    input_series:
+      - series: 'up{job="concord", instance="n1"}'
+        values: "1x20"
+      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+        values: "1x20"
+      - series: 'concord_raft_is_leader{job="concord", instance="n2"}'
+        values: "0 1 1 0x6 1x10"
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 11m
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="ConcordMultipleLeaders"}', value: 1}
+
+  - name: a leader that vanished while Prometheus restarted is no second leader
+    interval: 15s
+    input_series:
+      - series: 'up{job="concord", instance="n2"}'
+        values: "1x40"
+      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+        values: "1x4"
+      - series: 'concord_raft_is_leader{job="concord", instance="n2"}'
+        values: "0x4 1x35"
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 3m30s
+        exp_samples: []
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 5m
+        exp_samples: []
+
+  - name: clusters with the same instance names are judged apart
+    interval: 1m
+    input_series:
+      - series: 'up{job="concord", cluster="a", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_raft_is_leader{job="concord", cluster="a", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_cluster_failure_tolerance{job="concord", cluster="a", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_state_mismatches_total{job="concord", cluster="a", instance="n1"}'
+        values: "0x30"
+      - series: 'concord_raft_leader_changes_total{job="concord", cluster="a", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_autopilot_decision_timestamp_seconds{job="concord", cluster="a", instance="n1"}'
+        values: "1+60x30"
+      - series: 'concord_backup_timestamp_seconds{job="concord", cluster="a", instance="n1"}'
+        values: "1+60x30"
+      - series: 'concord_backup_interval_seconds{job="concord", cluster="a", instance="n1"}'
+        values: "300x30"
+      - series: 'concord_commit_duration_seconds_bucket{job="concord", cluster="a", instance="n1", le="0.5"}'
+        values: "0+6000x30"
+      - series: 'concord_commit_duration_seconds_bucket{job="concord", cluster="a", instance="n1", le="1.0"}'
+        values: "0+6000x30"
+      - series: 'concord_commit_duration_seconds_bucket{job="concord", cluster="a", instance="n1", le="+Inf"}'
+        values: "0+6000x30"
+      - series: 'concord_operations_total{job="concord", cluster="a", instance="n1", result="ok"}'
+        values: "0+6000x30"
+      - series: 'up{job="concord", cluster="b", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_raft_is_leader{job="concord", cluster="b", instance="n1"}'
+        values: "0x30"
+      - series: 'concord_cluster_failure_tolerance{job="concord", cluster="b", instance="n1"}'
+        values: "-1x30"
+      - series: 'concord_state_mismatches_total{job="concord", cluster="b", instance="n1"}'
+        values: "0x5 1x24"
+      - series: 'concord_raft_leader_changes_total{job="concord", cluster="b", instance="n1"}'
+        values: "1+1x30"
+      - series: 'concord_autopilot_decision_timestamp_seconds{job="concord", cluster="b", instance="n1"}'
+        values: "0x30"
+      - series: 'concord_backup_timestamp_seconds{job="concord", cluster="b", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_backup_interval_seconds{job="concord", cluster="b", instance="n1"}'
+        values: "300x30"
+      - series: 'concord_commit_duration_seconds_bucket{job="concord", cluster="b", instance="n1", le="0.5"}'
+        values: "0x30"
+      - series: 'concord_commit_duration_seconds_bucket{job="concord", cluster="b", instance="n1", le="1.0"}'
+        values: "0+6x30"
+      - series: 'concord_commit_duration_seconds_bucket{job="concord", cluster="b", instance="n1", le="+Inf"}'
+        values: "0+6x30"
+      - series: 'concord_operations_total{job="concord", cluster="b", instance="n1", result="timeout"}'
+        values: "0+6x30"
+      - series: 'concord_raft_is_leader{job="concord", cluster="c", instance="n1"}'
+        values: "1x30"
+      - series: 'concord_cluster_failure_tolerance{job="concord", cluster="c", instance="n1"}'
+        values: "0x30"
+      - series: 'concord_cluster_voters_target{job="concord", cluster="c", instance="n1"}'
+        values: "3x30"
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="ConcordNoLeader", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordMajorityLost", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordStatesDiffer", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordLeaderChanges", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordBackupTooOld", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordSlowCommits", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordFailures", cluster="b"}', value: 1}
+          - {labels: '{alertname="ConcordLowTolerance", cluster="c"}', value: 1}
+
+  - name: a certificate warns, becomes critical, and is quiet once it is renewed
+    interval: 1m
+    input_series:
+      - series: 'concord_certificate_expiry_timestamp_seconds{job="concord", instance="n1", setting="tls.cert", serial="1"}'
+        values: "1814700x9 stale"
+      - series: 'concord_certificate_expiry_timestamp_seconds{job="concord", instance="n1", setting="tls.cert", serial="2"}'
+        values: "_x10 31536000x10"
+      - series: 'concord_certificate_expiry_timestamp_seconds{job="concord", instance="n1", setting="raft.tls.ca", serial="3"}'
+        values: "259500x20"
+      - series: 'concord_certificate_expiry_timestamp_seconds{job="concord", instance="n1", setting="tls.client-ca", serial="4"}'
+        values: "300x20"
+    promql_expr_test:
+      - expr: count by (setting, severity) (ALERTS{alertname="ConcordCertificateExpires", alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{setting="raft.tls.ca", severity="warning"}', value: 1}
+          - {labels: '{setting="tls.client-ca", severity="critical"}', value: 1}
+      - expr: count by (setting, severity) (ALERTS{alertname="ConcordCertificateExpires", alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{setting="tls.cert", severity="warning"}', value: 1}
+          - {labels: '{setting="raft.tls.ca", severity="critical"}', value: 1}
+          - {labels: '{setting="tls.client-ca", severity="critical"}', value: 1}
+      - expr: count by (setting, severity) (ALERTS{alertname="ConcordCertificateExpires", alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{setting="raft.tls.ca", severity="critical"}', value: 1}
+          - {labels: '{setting="tls.client-ca", severity="critical"}', value: 1}

@@ -1,4 +1,5 @@
-# Alerts for a Concord cluster. They expect a scrape job named concord.
+# Alerts for Concord. They expect a scrape job named concord. If it has several clusters, give all
+# targets a label named cluster.
 groups:
   - name: concord
     rules:
@@ -11,8 +12,38 @@ groups:
           summary: "{{ $labels.instance }} cannot be scraped"
           description: "The member is down or cannot be reached. The cluster keeps working while a majority of the voters is up."
 
+      # Without any member, the rules on Concord's own metrics have nothing to look at.
+      - alert: ConcordClusterDown
+        expr: max by (cluster) (up{job="concord"}) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No member of the cluster can be scraped"
+          description: "All members are down, or Prometheus cannot reach them."
+
+      # A labelled cluster is missed for a day, and the whole job for ever.
+      - alert: ConcordTargetsGone
+        expr: (group by (cluster) (last_over_time(up{job="concord", cluster!=""}[1d])) unless on (cluster) up{job="concord"}) or on () absent(up{job="concord"})
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus finds no member to scrape"
+          description: "All members are gone, or their discovery is broken. If you removed or renamed the cluster, silence this for a day."
+
+      # After a restart, Prometheus repeats the last sample of a vanished target for five minutes.
+      - alert: ConcordMultipleLeaders
+        expr: sum by (cluster) (concord_raft_is_leader{job="concord"} and time() - timestamp(concord_raft_is_leader{job="concord"}) < 90) > 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} members lead at the same time"
+          description: "They have formed separate clusters that accept different writes. If that is intended, give each its own cluster label."
+
       - alert: ConcordNoLeader
-        expr: sum(concord_raft_is_leader{job="concord"}) == 0
+        expr: sum by (cluster) (concord_raft_is_leader{job="concord"}) == 0
         for: 15s
         labels:
           severity: critical
@@ -22,7 +53,7 @@ groups:
 
       # Even the member that reaches the most voters reaches too few.
       - alert: ConcordMajorityLost
-        expr: max(concord_cluster_failure_tolerance{job="concord"}) < 0
+        expr: max by (cluster) (concord_cluster_failure_tolerance{job="concord"}) < 0
         for: 30s
         labels:
           severity: critical
@@ -32,7 +63,7 @@ groups:
 
       # The leader's view. The delay leaves the autopilot time to replace a voter.
       - alert: ConcordLowTolerance
-        expr: max(concord_cluster_failure_tolerance{job="concord"} < floor((concord_cluster_voters_target{job="concord"} - 1) / 2) and concord_raft_is_leader{job="concord"} == 1)
+        expr: max by (cluster) (concord_cluster_failure_tolerance{job="concord"} < floor((concord_cluster_voters_target{job="concord"} - 1) / 2) and concord_raft_is_leader{job="concord"} == 1)
         for: 2m
         labels:
           severity: warning
@@ -51,7 +82,7 @@ groups:
 
       # The member that differs exits, so the others tell.
       - alert: ConcordStatesDiffer
-        expr: max(increase(concord_state_mismatches_total{job="concord"}[1h])) > 0
+        expr: max by (cluster) (increase(concord_state_mismatches_total{job="concord"}[1h])) > 0
         labels:
           severity: critical
         annotations:
@@ -69,7 +100,7 @@ groups:
 
       # Leadership moves on purpose while the autopilot replaces members.
       - alert: ConcordLeaderChanges
-        expr: increase(concord_raft_leader_changes_total{job="concord"}[15m]) > 4 unless on () time() - max(concord_autopilot_decision_timestamp_seconds{job="concord"} > 0) < 15 * 60
+        expr: increase(concord_raft_leader_changes_total{job="concord"}[15m]) > 4 unless on (cluster) time() - max by (cluster) (concord_autopilot_decision_timestamp_seconds{job="concord"} > 0) < 15 * 60
         labels:
           severity: warning
         annotations:
@@ -77,7 +108,7 @@ groups:
           description: "Heartbeats arrive late: look for long pauses, full disks and a slow network, or raise raft.election-timeout."
 
       - alert: ConcordSlowCommits
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(concord_commit_duration_seconds_bucket{job="concord"}[5m]))) > 0.5
+        expr: histogram_quantile(0.99, sum by (cluster, instance, le) (rate(concord_commit_duration_seconds_bucket{job="concord"}[5m]))) > 0.5
         for: 5m
         labels:
           severity: warning
@@ -86,7 +117,7 @@ groups:
           description: "A commit waits for the disks of a majority and the network between them."
 
       - alert: ConcordFailures
-        expr: sum by (instance) (rate(concord_operations_total{job="concord", operation!="auth.login", result=~"internal|timeout|cluster_unavailable|overloaded"}[5m])) / sum by (instance) (rate(concord_operations_total{job="concord", operation!="auth.login"}[5m])) > 0.05
+        expr: sum by (cluster, instance) (rate(concord_operations_total{job="concord", operation!="auth.login", result=~"internal|timeout|cluster_unavailable|overloaded"}[5m])) / sum by (cluster, instance) (rate(concord_operations_total{job="concord", operation!="auth.login"}[5m])) > 0.05
         for: 5m
         labels:
           severity: warning
@@ -112,7 +143,7 @@ groups:
           description: "When it is full, writes that add data are refused with OVERLOADED. Reads and deletes still work."
 
       - alert: ConcordHeapNearlyFull
-        expr: max by (instance) (jvm_memory_pool_collection_used_bytes{job="concord", pool=~".*Old Gen|Tenured Gen"} / (jvm_memory_pool_collection_max_bytes{job="concord"} > 0)) > 0.85
+        expr: max by (cluster, instance) (jvm_memory_pool_collection_used_bytes{job="concord", pool=~".*Old Gen|Tenured Gen"} / (jvm_memory_pool_collection_max_bytes{job="concord"} > 0)) > 0.85
         for: 5m
         labels:
           severity: warning
@@ -137,7 +168,7 @@ groups:
           description: "It tries again every half minute. Its log says why."
 
       - alert: ConcordBackupTooOld
-        expr: time() - (max(max_over_time(concord_backup_timestamp_seconds{job="concord"}[7d]) > 0) or max(process_start_time_seconds{job="concord"})) > 2 * max(concord_backup_interval_seconds{job="concord"} > 0)
+        expr: time() - (max by (cluster) (max_over_time(concord_backup_timestamp_seconds{job="concord"}[7d]) > 0) or max by (cluster) (process_start_time_seconds{job="concord"})) > 2 * max by (cluster) (concord_backup_interval_seconds{job="concord"} > 0)
         for: 10m
         labels:
           severity: warning
@@ -146,7 +177,7 @@ groups:
           description: "That is more than twice backup.interval: scheduled backups are not being made. Check the leader's log."
 
       - alert: ConcordAuthFailures
-        expr: sum by (instance) (rate(concord_auth_failures_total{job="concord"}[5m])) > 1
+        expr: sum by (cluster, instance) (rate(concord_auth_failures_total{job="concord"}[5m])) > 1
         for: 5m
         labels:
           severity: warning
@@ -169,6 +200,23 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has dropped {{ $value }} lines of its audit trail within an hour"
           description: "They are lost; an audit.dropped line records how many. The trail could not keep up, or its disk refused writes."
+
+      # Later than day 30, on which tools commonly renew a certificate of 90 days.
+      - alert: ConcordCertificateExpires
+        expr: concord_certificate_expiry_timestamp_seconds{job="concord"} - time() < 21 * 86400 >= 3 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.setting }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "After that, new connections fail. Renew the certificate, or change the CA."
+
+      - alert: ConcordCertificateExpires
+        expr: concord_certificate_expiry_timestamp_seconds{job="concord"} - time() < 3 * 86400
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.setting }} of {{ $labels.instance }} has expired, or will within 3 days"
+          description: "After that, new connections fail. Renew the certificate, or change the CA."
 
       - alert: ConcordWatchLags
         expr: concord_watch_lag_revisions{job="concord"} > 50000

@@ -10,3 +10,4 @@ scrape_configs:
   - job_name: concord
     static_configs:
       - targets: ["10.0.0.1:9568", "10.0.0.2:9568", "10.0.0.3:9568"]
+        labels: {cluster: concord} # a different name for each cluster

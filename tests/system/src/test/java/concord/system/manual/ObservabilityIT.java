@@ -162,6 +162,8 @@ class ObservabilityIT {
                                 found.group(1)
                                         .replace("\\\"", "\"")
                                         .replace("$__rate_interval", "20s")));
+        all.forEach(it -> assertTrue(it.contains("cluster=\"$cluster\""), it));
+        all.replaceAll(it -> it.replace("$cluster", "concord"));
         assertTrue(all.size() > 20, all::toString);
         return all;
     }
@@ -181,6 +183,7 @@ class ObservabilityIT {
             showsWhatTheDashboardAsksFor();
             passesPromtool();
             tellsOfAKilledMember();
+            tellsOfATotalOutage();
         }
     }
 
@@ -225,6 +228,15 @@ class ObservabilityIT {
         await(
                 "the alert",
                 () -> api("query", "query", firing).contains(cluster.metrics(lost).getAuthority()));
+    }
+
+    private void tellsOfATotalOutage() {
+        String critical = "ALERTS{alertname=\"ConcordClusterDown\",severity=\"critical\"}";
+        assertFalse(api("query", "query", critical).contains("\"value\":["));
+        cluster.ids().subList(0, 2).forEach(cluster::kill);
+        await(
+                "the outage",
+                () -> api("query", "query", critical).contains("\"cluster\":\"concord\""));
     }
 
     private void namesOnlyMetricsThatThereAre(String pages) throws IOException {
