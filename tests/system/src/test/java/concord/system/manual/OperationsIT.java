@@ -78,6 +78,7 @@ class OperationsIT {
     /// A read-only command is repeated until its output matches.
     private static boolean onlyLooks(String command) {
         return command.startsWith("promtool query ")
+                || command.startsWith("curl -s 127.0.0.1:9568/metrics")
                 || command.startsWith("concord cluster status")
                 || command.startsWith("concord cluster members");
     }
@@ -111,7 +112,7 @@ class OperationsIT {
         assertTrue(steps.size() > 30, steps::toString);
         Path shared = Files.createDirectory(directory.resolve("shared"));
         ShellExample.run(
-                "COMPRESSION=none " // the page installs it eight times
+                "COMPRESSION=none " // the page installs it six times
                         + Image.ROOT.toAbsolutePath().resolve("deploy/debian/make-deb")
                         + " shared/concord.deb",
                 directory);

@@ -26,7 +26,7 @@ class TlsDocumentIT {
     void showsWhatTheImageDoes() throws Exception {
         Files.createSymbolicLink(directory.resolve("concord"), Image.CONCORD);
         List<ShellExample> examples = ShellExample.of(Image.ROOT.resolve("docs/tls.md"));
-        assertTrue(examples.size() > 5, examples::toString);
+        assertTrue(examples.size() >= 6, examples::toString);
         List<ServerProcess> servers = new ArrayList<>();
         try {
             String port = "4000";
