@@ -17,7 +17,7 @@ final class JetcdLockLoop {
     public static void main(String[] arguments) throws Exception {
         try (Client client = Client.builder().endpoints("http://" + arguments[0]).build()) {
             long lease = client.getLeaseClient().grant(LockTurns.TTL.toSeconds()).get().getID();
-            var unused = client.getLeaseClient().keepAlive(lease, Observers.observer(reply -> {}));
+            var _ = client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}));
             Lock locks = client.getLockClient();
             ByteSequence name = ByteSequence.from("locks/job", UTF_8);
             LockTurns.run(() -> {
