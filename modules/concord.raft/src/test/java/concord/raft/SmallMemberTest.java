@@ -15,11 +15,13 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member with a small heap and stack gets requests up to and beyond every limit. It serves on,
 /// and after it is killed it replays its log to the same state.
 @Tag("long")
+@Timeout(180)
 class SmallMemberTest {
 
     @TempDir Path directory;
