@@ -124,7 +124,10 @@ class CertificateChangeIT {
         present(expired);
         MEMBERS.forEach(this::start);
         String series = series("raft.tls.cert", expired.certificate());
-        Await.until("the metric of a member that waits", () -> scrape(0).contains(series));
+        // A member that starts between the writes of certificate and key would refuse them.
+        for (int member : MEMBERS) {
+            Await.until("the metric of a waiting member", () -> scrape(member).contains(series));
+        }
 
         Authority next = authority(3650);
         trust(old, next);
