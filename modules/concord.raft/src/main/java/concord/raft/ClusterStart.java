@@ -43,6 +43,10 @@ final class ClusterStart {
     /// restart.
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(5);
 
+    /// How long a member waits whose new address the leader refuses. The first checks of a good
+    /// address can fail, because the leader's connection to it is broken or its route is new.
+    private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(15);
+
     /// A join that takes longer is reported.
     private static final Duration QUIET = Duration.ofSeconds(1);
 
@@ -157,8 +161,10 @@ final class ClusterStart {
                 break;
             }
             long waited = System.nanoTime() - begun;
-            if (!isJoining && waited > LEADER_LIMIT.toNanos()) {
-                openWithoutLeader();
+            Optional<String> refusal = status.announcer().refusal();
+            Duration limit = refusal.isPresent() ? REFUSAL_LIMIT : LEADER_LIMIT;
+            if (!isJoining && waited > limit.toNanos()) {
+                openWithoutLeader(refusal);
                 break;
             } else if (isJoining && waited > QUIET.toNanos()) {
                 waiting.say(
@@ -194,12 +200,10 @@ final class ClusterStart {
         return false;
     }
 
-    private void openWithoutLeader() {
-        status.announcer()
-                .refusal()
-                .ifPresent(why -> {
-                    throw new ConcordException.OpenFailed(why);
-                });
+    private void openWithoutLeader(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            throw new ConcordException.OpenFailed(refusal.get());
+        }
         LOG.log(
                 System.Logger.Level.WARNING,
                 "Member {0} started without a leader: it serves only eventual reads"

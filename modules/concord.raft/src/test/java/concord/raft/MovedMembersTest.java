@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,72 @@ class MovedMembersTest {
                             "n1",
                             directory,
                             Map.of("raft.port", "" + port, "cluster.members", outdated))) {
+                assertTrue(moved.member().store().get("key").isPresent());
+            }
+        }
+    }
+
+    /// Only the settings of `n3` have the place of the other, and its own move is complete.
+    @Test
+    void aMemberFindsOneThatMissedItsMoveAndHasMovedToo() {
+        try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
+            cluster.awaitLeader().store().put("key", Value.of(1));
+            cluster.stop("n1");
+            cluster.move("n1");
+            String outdated =
+                    "n1@%s,n2@%s,n3@%s"
+                            .formatted(
+                                    cluster.address("n1"),
+                                    cluster.address("n2"),
+                                    cluster.address("n3"));
+            cluster.stop("n3");
+            cluster.move("n3");
+            Concord moved = cluster.restart("n3");
+            Durable.await(() -> cluster.address("n3").equals(addresses(moved).get("n3")));
+            moved.store().put("key", Value.of(2));
+            cluster.stop("n2");
+
+            String port = cluster.address("n1").split(":", -1)[1];
+            try (Newcomer away =
+                    Newcomer.of(
+                            cluster,
+                            "n1",
+                            directory,
+                            Map.of("raft.port", port, "cluster.members", outdated))) {
+                Durable.await(() -> away.member().status().ready());
+                assertEquals(Value.of(2), away.member().store().get("key").orElseThrow().value());
+            }
+        }
+    }
+
+    /// The route appears after the five seconds in which a member waits for a leader.
+    @Test
+    void aNewAddressMayBeginToWorkLate() throws Exception {
+        try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
+            cluster.awaitLeader().store().put("key", Value.of(1));
+            cluster.stop("n1");
+            List<Integer> ports = FreePorts.find(2);
+            int listened = ports.getFirst();
+            int advertised = ports.getLast();
+            String members =
+                    "n1@127.0.0.1:%d,n2@%s,n3@%s"
+                            .formatted(advertised, cluster.address("n2"), cluster.address("n3"));
+            Newcomer moved =
+                    Newcomer.of(
+                            cluster,
+                            "n1",
+                            directory,
+                            Map.of(
+                                    "raft.port",
+                                    "" + listened,
+                                    "raft.advertise",
+                                    "127.0.0.1:" + advertised,
+                                    "cluster.members",
+                                    members));
+            assertThrows(TimeoutException.class, () -> moved.opening().get(8, TimeUnit.SECONDS));
+            try (var _ = new PortForward(advertised, listened);
+                    moved) {
+                Durable.await(() -> moved.member().status().ready());
                 assertTrue(moved.member().store().get("key").isPresent());
             }
         }

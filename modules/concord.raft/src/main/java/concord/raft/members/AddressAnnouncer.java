@@ -35,6 +35,10 @@ public final class AddressAnnouncer {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// Longer than an ordinary election, which needs no search.
+    private static final long SEARCH_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final String OLDER_LEADER =
             "the leader runs an older version of Concord, which cannot change a"
                     + " member's address: start this member at its old address until the others"
@@ -65,6 +69,7 @@ public final class AddressAnnouncer {
     private volatile Optional<Endpoint> leader = Optional.empty();
 
     private long lastTick;
+    private long lastFine;
 
     /// @param setting the setting that determines this member's address
     public AddressAnnouncer(
@@ -75,6 +80,7 @@ public final class AddressAnnouncer {
         this.setting = setting;
         this.discovery = discovery;
         this.lastTick = view.timing.nanos() - PROBE_INTERVAL_NANOS;
+        this.lastFine = lastTick;
     }
 
     /// Looks for another process of this member, before this one takes part in Raft. A sole voter
@@ -119,8 +125,10 @@ public final class AddressAnnouncer {
         lastTick = now;
         if ((health.hasLeader() && isKnown()) || own().isEmpty()) {
             result = Result.FINE;
+            lastFine = now;
         } else {
-            announcing.start(() -> setResult(announce()));
+            boolean searches = now - lastFine > SEARCH_AFTER_NANOS && view.members().votes();
+            announcing.start(() -> setResult(announce(searches)));
         }
     }
 
@@ -170,10 +178,14 @@ public final class AddressAnnouncer {
     }
 
     /// Announces this member's address to the voters, and a new one to all known endpoints.
-    private Result announce() {
+    ///
+    /// @param searches whether to tell all endpoints in any case. A voter that was away while this
+    ///   member moved knows no better address, and may have moved as well.
+    private Result announce(boolean searches) {
         boolean isNew = !isKnown();
         List<Peer> others = isNew ? view.others() : view.otherVoters();
-        Set<Endpoint> places = new LinkedHashSet<>(isNew ? discovery.endpoints() : Set.of());
+        Set<Endpoint> places =
+                new LinkedHashSet<>(isNew || searches ? discovery.endpoints() : Set.of());
         others.forEach(peer -> places.add(peer.address()));
         leader.ifPresent(places::add);
         places.remove(self.address());

@@ -2,7 +2,6 @@ package concord.system.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.system.packaging.Containers.Container;
 import concord.testkit.Await;
@@ -60,23 +59,8 @@ class ComposeRebootIT {
         Await.until(
                 () -> "healthy containers",
                 Containers.PATIENCE,
-                () -> {
-                    restartFailed(containers);
-                    return containers.listed().stream()
-                            .allMatch(it -> isHealthy(containers, it, check));
-                });
+                () -> containers.listed().stream().allMatch(it -> isHealthy(containers, it, check)));
         containers.awaitTolerance();
-    }
-
-    /// The restart policy. A member at a new address exits if the leader's check of it fails.
-    private static void restartFailed(Containers containers) {
-        for (Container it : containers.listed()) {
-            if (!it.process().isAlive()) {
-                String log = it.process().end().err();
-                assertTrue(log.contains("cannot reach that address"), log);
-                containers.restart(it);
-            }
-        }
     }
 
     private static boolean isHealthy(Containers containers, Container container, String check) {

@@ -80,15 +80,6 @@ final class Containers implements AutoCloseable {
         return listed.getLast();
     }
 
-    /// Starts a container that has exited again, at the same address.
-    void restart(Container old) {
-        ServerProcess process =
-                ServerProcess.run(Image.CONCORD, directory, old.variables(), List.of("start"));
-        listed.set(
-                listed.indexOf(old),
-                new Container(old.name(), old.address(), old.variables(), process));
-    }
-
     /// Sends SIGTERM to all at once. Those that were alive leave DNS when they have ended.
     void stop() throws IOException {
         List<Container> alive = listed.stream().filter(it -> it.process().isAlive()).toList();
