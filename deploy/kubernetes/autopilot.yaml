@@ -134,7 +134,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: concord-autopilot}
       containers:
         - name: concord
-          image: concord:0.2.0
+          image: concord:0.3.0
           ports:
             - {name: http, containerPort: 4000}
             - {name: raft, containerPort: 7000}

@@ -27,7 +27,7 @@ import java.util.List;
 /// | 5 | 0.1.0 | a restore in progress |
 /// | 6 | 0.1.0 | attributes, negative lease ids |
 /// | 7 | 0.2.0 | indexes that include raw values |
-/// | 8 | after 0.2.0 | none; it pairs with command format 7 |
+/// | 8 | 0.3.0 | none; it pairs with command format 7 |
 ///
 /// Sections that an older format lacks are read as empty.
 ///

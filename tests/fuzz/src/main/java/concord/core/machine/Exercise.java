@@ -55,7 +55,8 @@ final class Exercise {
                                 new Command.CreateIndex(Index.of("whole", "").asUnique()),
                                 new Command.DropIndex("whole"),
                                 new Command.GrantChosen(-7, 5),
-                                new Command.GrantAndPut(5, Put.of("held", Value.of(1)).lease(1L << 60)),
+                                new Command.GrantAndPut(
+                                        5, Put.of("held", Value.of(1)).lease(1L << 60)),
                                 new Command.Revoke(-7),
                                 new Command.Tick(1),
                                 new Command.Permitted(

@@ -17,6 +17,7 @@ import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
 import concord.core.auth.Tokens;
+import concord.core.recipe.Lock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +91,7 @@ final class FixtureWriter {
         store.touch("expiring/" + name, MONTH.multipliedBy(2));
         store.leases().keepAlive(lease);
         store.leases().revoke(store.leases().grant(MONTH).id());
+        new Lock(store, "released", MONTH).as(name).acquire(MONTH).orElseThrow().close();
 
         long chosen = store.leases().grant(-name.length(), MONTH).id();
         Key amended = Key.of("amended/" + name);

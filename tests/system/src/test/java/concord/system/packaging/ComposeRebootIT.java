@@ -59,7 +59,9 @@ class ComposeRebootIT {
         Await.until(
                 () -> "healthy containers",
                 Containers.PATIENCE,
-                () -> containers.listed().stream().allMatch(it -> isHealthy(containers, it, check)));
+                () ->
+                        containers.listed().stream()
+                                .allMatch(it -> isHealthy(containers, it, check)));
         containers.awaitTolerance();
     }
 
