@@ -13,7 +13,6 @@ final class ClientSettings {
 
     private static final int ID_BYTES = 2;
     private static final int SETTING_BYTES = ID_BYTES + Integer.BYTES;
-    private static final int FRAME_MAX_BYTES = 16_384;
 
     private static final int INITIAL_WINDOW_SIZE = 4;
     private static final int LAST_KNOWN = 6;
@@ -22,7 +21,7 @@ final class ClientSettings {
 
     /// @throws Http2Exception if a payload of this length is malformed, or too long to buffer
     static void checkLength(int length) {
-        if (length > FRAME_MAX_BYTES || length % SETTING_BYTES != 0) {
+        if (length > Frame.DEFAULT_MAX_BYTES || length % SETTING_BYTES != 0) {
             throw new Http2Exception(
                     Http2ErrorCode.FRAME_SIZE, "SETTINGS cannot have " + length + " bytes");
         }

@@ -8,6 +8,9 @@ final class Frame {
 
     static final int HEADER_BYTES = 9;
 
+    /// The largest payload until a peer's SETTINGS allow more (RFC 9113 §6.5.2).
+    static final int DEFAULT_MAX_BYTES = 16_384;
+
     /// The offset of the type field.
     static final int TYPE_AT = 3;
 

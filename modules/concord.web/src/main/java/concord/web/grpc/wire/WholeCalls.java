@@ -26,9 +26,6 @@ final class WholeCalls {
     /// Further calls go to Helidon, which enforces the limit on streams.
     private static final int MAX_CALLS = 1024;
 
-    /// The frame size and window that hold until a peer's SETTINGS change them (RFC 9113 §6.5.2).
-    private static final int FRAME_BYTES = 16_384;
-
     private static final int WINDOW_BYTES = 65_535;
 
     /// The connection that runs the calls.
@@ -80,7 +77,7 @@ final class WholeCalls {
         if (window == null
                 || stream % 2 == 0
                 || to == from
-                || to - from > FRAME_BYTES
+                || to - from > Frame.DEFAULT_MAX_BYTES
                 || calls.size() >= MAX_CALLS) {
             return false;
         }
@@ -201,7 +198,7 @@ final class WholeCalls {
 
         @Override
         public int room() {
-            if (connection.getRemainingWindowSize() < FRAME_BYTES) {
+            if (connection.getRemainingWindowSize() < Frame.DEFAULT_MAX_BYTES) {
                 // The ended call's own window must not be the limit.
                 connection.incrementStreamWindowSize(Integer.MAX_VALUE);
             }
