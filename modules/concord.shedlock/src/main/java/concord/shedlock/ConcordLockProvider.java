@@ -2,7 +2,9 @@ package concord.shedlock;
 
 import concord.core.ConcordException;
 import concord.core.Condition;
+import concord.core.Consistency;
 import concord.core.Delete;
+import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Put;
 import concord.core.Store;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -22,7 +25,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 /// A ShedLock provider that stores one key with a TTL per scheduled task, under `shedlock/`.
 ///
 /// Unlocking works on an interrupted thread. If the store does not answer, the release is repeated
-/// in the background until the lock would expire.
+/// in the background until the lock would expire. An extension is repeated as long, on its caller's
+/// thread.
 public final class ConcordLockProvider implements ExtensibleLockProvider {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -56,9 +60,6 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
         /// The minimum hold time counts from here, since the write may have waited for a leader.
         private volatile long acquiredNanos = System.nanoTime();
 
-        /// Guards an extension, so that one which arrives late cannot shorten a later one.
-        private volatile long revision;
-
         Held(LockConfiguration configuration, Value owner) {
             super(configuration);
             this.key = Key.of("shedlock/" + configuration.getName());
@@ -72,13 +73,34 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
                                     .ttl(lockConfiguration.getLockAtMostFor())
                                     .when(condition));
             acquiredNanos = System.nanoTime();
-            revision = written.revision();
             return written.done() ? Optional.of(this) : Optional.empty();
         }
 
+        /// Keeps trying while the lock lasts, because `KeepAliveLockProvider` renews no more after
+        /// a failure. The revision keeps an attempt that arrives late from shortening a later one.
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration longer) {
-            return new Held(longer, owner).write(Condition.modRevision(revision));
+            Held extended = new Held(longer, owner);
+            while (true) {
+                try {
+                    Optional<Entry> stored = store.reading(Consistency.STRONG).get(key);
+                    if (stored.isEmpty() || !stored.get().value().equals(owner)) {
+                        return Optional.empty();
+                    }
+                    if (extended.write(Condition.modRevision(stored.get().modRevision()))
+                            .isPresent()) {
+                        return Optional.of(extended);
+                    }
+                } catch (ConcordException.Unavailable
+                        | ConcordException.Timeout
+                        | ConcordException.Overloaded e) {
+                    if (!left(lockConfiguration.getLockAtMostFor()).isPositive()
+                            || Thread.currentThread().isInterrupted()) {
+                        throw e;
+                    }
+                    LockSupport.parkNanos(RETRY.toNanos());
+                }
+            }
         }
 
         @Override

@@ -11,6 +11,8 @@ import concord.core.Range;
 import concord.core.Store;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// ShedLock's own executor on a store, without a framework.
 class ConcordLockProviderTest {
@@ -90,6 +94,45 @@ class ConcordLockProviderTest {
         assertTrue(provider.lock(task(Duration.ZERO)).isEmpty());
         longer.unlock();
         assertTrue(provider.lock(task(Duration.ZERO)).isPresent());
+    }
+
+    /// `KeepAliveLockProvider` would stop renewing after a failure, while its job goes on.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExtensionOutlivesATimeout(boolean isApplied) {
+        AtomicInteger puts = new AtomicInteger();
+        InvocationHandler secondPutTimesOut =
+                (proxy, method, arguments) -> {
+                    if (!method.getName().equals("put") || puts.incrementAndGet() != 2) {
+                        return method.invoke(concord.store(), arguments);
+                    }
+                    if (isApplied) {
+                        method.invoke(concord.store(), arguments);
+                    }
+                    throw ConcordException.Timeout.ofWrite(Duration.ofSeconds(1));
+                };
+        Class<?>[] types = {Store.class};
+        Store store =
+                (Store)
+                        Proxy.newProxyInstance(
+                                Store.class.getClassLoader(), types, secondPutTimesOut);
+
+        SimpleLock lock = new ConcordLockProvider(store).lock(task(Duration.ZERO)).orElseThrow();
+        SimpleLock longer = lock.extend(Duration.ofHours(1), Duration.ZERO).orElseThrow();
+
+        Instant end =
+                concord.store().get("shedlock/report").orElseThrow().expiresAt().orElseThrow();
+        assertTrue(end.isAfter(Instant.now().plus(Duration.ofMinutes(30))), end::toString);
+        longer.unlock();
+        assertTrue(concord.store().get("shedlock/report").isEmpty());
+    }
+
+    @Test
+    void aLostLockIsNotExtended() {
+        SimpleLock first = provider.lock(task(Duration.ZERO)).orElseThrow();
+        concord.store().delete("shedlock/report"); // as if it had expired
+        assertTrue(provider.lock(task(Duration.ZERO)).isPresent());
+        assertTrue(first.extend(Duration.ofHours(1), Duration.ZERO).isEmpty());
     }
 
     @Test
