@@ -155,6 +155,7 @@ final class ClusterStart {
     ///   `cluster.open-timeout` limits that wait.
     void awaitReady(boolean isJoining) {
         long begun = System.nanoTime();
+        Duration limit = LEADER_LIMIT;
         while (parts.failStop.isRunning()) {
             if (isServed()) {
                 status.health().learnCapabilities();
@@ -162,7 +163,9 @@ final class ClusterStart {
             }
             long waited = System.nanoTime() - begun;
             Optional<String> refusal = status.announcer().refusal();
-            Duration limit = refusal.isPresent() ? REFUSAL_LIMIT : LEADER_LIMIT;
+            if (refusal.isPresent()) {
+                limit = REFUSAL_LIMIT;
+            }
             if (!isJoining && waited > limit.toNanos()) {
                 openWithoutLeader(refusal);
                 break;

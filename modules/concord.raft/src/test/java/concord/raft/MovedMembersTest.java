@@ -10,6 +10,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
+import concord.core.Store;
 import concord.core.Value;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
@@ -121,8 +122,9 @@ class MovedMembersTest {
     @Test
     void aNewAddressMayBeginToWorkLate() throws Exception {
         try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
-            cluster.awaitLeader().store().put("key", Value.of(1));
+            cluster.awaitLeader();
             cluster.stop("n1");
+            cluster.awaitLeader().store().put("missed", Value.of(1));
             List<Integer> ports = FreePorts.find(2);
             int listened = ports.getFirst();
             int advertised = ports.getLast();
@@ -144,8 +146,8 @@ class MovedMembersTest {
             assertThrows(TimeoutException.class, () -> moved.opening().get(8, TimeUnit.SECONDS));
             try (var _ = new PortForward(advertised, listened);
                     moved) {
-                Durable.await(() -> moved.member().status().ready());
-                assertTrue(moved.member().store().get("key").isPresent());
+                Store local = moved.member().store().reading(Consistency.EVENTUAL);
+                assertTrue(local.get("missed").isPresent(), "it opens once it has caught up");
             }
         }
     }
