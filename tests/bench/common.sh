@@ -59,9 +59,18 @@ clean_up() {
     rm -rf "$data"
 }
 
+# Prints a new port each time. It is below those that the system gives to outgoing connections,
+# one of which could take it before its server listens.
 free_port() {
     need python3 python3
-    python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'
+    while :; do
+        echo >>"$data/ports"
+        candidate=$((20000 + $(wc -l <"$data/ports")))
+        if python3 -c "import socket; socket.socket().bind(('127.0.0.1', $candidate))" 2>/dev/null; then
+            echo $candidate
+            return
+        fi
+    done
 }
 
 # start NAME COMMAND...

@@ -19,7 +19,9 @@ import java.util.stream.IntStream;
 final class Dataset {
     static final int KEY_BYTES = 16;
     static final int VALUE_BYTES = 100;
-    private static final int FILL_WINDOW = 10_000;
+
+    /// etcd refuses puts while more than 5000 wait to be applied.
+    private static final int FILL_WINDOW = 4_000;
 
     /// Filler that does not compress.
     private static final byte[] FILLER = new byte[VALUE_BYTES];
