@@ -33,5 +33,6 @@ def write():
     *_, ours, theirs = cells("light", "100 puts a second", "none")
     rows.append(["p99 of a put, at 100 a second", ours, f"{etcd}: {theirs}"])
     table = page.table(["Three new members, no warm-up", "Concord", "Compared with"], rows)
-    page.replace(README, "speed", f"{table}\n\nServers and clients share {machine('application')} for the locks, "
-                                  f"and {machine('light')} for the puts.")
+    locks, puts = machine("application"), machine("light")
+    shared = locks if locks == puts else f"{locks} for the locks, and {puts} for the puts"
+    page.replace(README, "speed", f"{table}\n\nServers and clients share {shared}.")
