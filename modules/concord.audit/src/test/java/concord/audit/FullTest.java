@@ -87,9 +87,12 @@ class FullTest {
         return concord.vitals().audit().orElseThrow();
     }
 
+    /// Holds the disk during the put, which would be refused if an earlier line failed first.
     private void fill(Concord concord) {
-        disk.full = true;
+        disk.still = new CountDownLatch(1);
         concord.store().put("unwritten", Value.of(1));
+        disk.full = true;
+        disk.still.countDown();
         await(() -> counts(concord).failures() > 0);
     }
 
