@@ -51,6 +51,9 @@ final class PeerRequestHandler implements PeerService.Handler {
 
     @Override
     public CompletionStage<byte[]> answer(PeerCall call, Request request) {
+        if (mode.view.id().isEmpty()) {
+            mode.participant.calledFrom(request.cluster());
+        }
         if (call != PeerCall.HELLO && call != PeerCall.FORM && !isOfThisCluster(request)) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(

@@ -155,7 +155,8 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
         return isAbandoned(agreed, unheard, others) ? new Abandon() : wait;
     }
 
-    private boolean isIn(ClusterProposal proposal) {
+    /// Whether this member belongs to the proposed cluster, and is no mere witness.
+    boolean isIn(ClusterProposal proposal) {
         return proposal.isAdded() || proposal.member(self.id()).isPresent();
     }
 

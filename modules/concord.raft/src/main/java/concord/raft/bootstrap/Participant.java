@@ -133,6 +133,20 @@ public final class Participant {
         }
     }
 
+    /// Enters the agreed cluster when one of its members calls, since that proves it was formed.
+    /// Probes cannot show this if all others have moved. With the autopilot a caller proves
+    /// nothing: it may only have asked to join a cluster that has gone.
+    ///
+    /// @param cluster the id of the caller's cluster
+    public synchronized void calledFrom(String cluster) {
+        if (!formation.autopilot()
+                && agreed != null
+                && agreed.cluster().equals(cluster)
+                && formation.isIn(agreed)) {
+            outcome.complete(agreed);
+        }
+    }
+
     private void enter(ClusterProposal committed) throws IOException {
         store(committed);
         outcome.complete(committed);

@@ -47,7 +47,7 @@ public final class ClusterName {
             return given.get(Settings.CLUSTER_NAME);
         }
         Waiting waiting = new Waiting(given.get(ClusterSettings.OPEN_TIMEOUT));
-        try (Links links = NetworkSettings.of(given).links("", Surroundings.REAL)) {
+        try (Links links = NetworkSettings.of(given).links(Surroundings.REAL)) {
             while (true) {
                 ProbeResults results = ProbeResults.take(others, List.of(), links, CALL_LIMIT);
                 for (Handshake other : results.answers().values()) {

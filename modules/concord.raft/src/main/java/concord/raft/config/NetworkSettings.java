@@ -225,14 +225,13 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         }
     }
 
-    /// Connections to the other members, for a member that does not run.
-    ///
-    /// @param cluster the id of its cluster, or empty
-    public Links links(String cluster, Surroundings surroundings) {
+    /// Connections to the other members, for a member that does not run. Its requests name no
+    /// cluster, since a founder that still waits would enter it.
+    public Links links(Surroundings surroundings) {
         GrpcTlsConfig tls = tls(surroundings, unobserved -> {});
         return new Links(
                 self.id(),
-                () -> cluster,
+                () -> "",
                 tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
                 INTRODUCTION_MAX_BYTES);
     }

@@ -106,7 +106,7 @@ public final class ClusterRecovery {
                 ClusterSettings.isStandalone(settings)
                         ? new NetworkSettings(settings, Optional.empty(), known)
                         : NetworkSettings.of(settings);
-        try (Links links = network.links(old.toString(), surroundings)) {
+        try (Links links = network.links(surroundings)) {
             SurvivorProbe survivors =
                     new SurvivorProbe(links, settings.get(Settings.CLUSTER_NAME), old);
             Collection<Peer> peers = peers(members, network);

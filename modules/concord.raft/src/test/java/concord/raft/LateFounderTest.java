@@ -1,0 +1,128 @@
+package concord.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.Settings;
+import concord.core.Store;
+import concord.core.Value;
+import concord.raft.disk.DataDirectory;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.testkit.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member that has agreed to form a cluster, and was away when the others formed it.
+@Tag("long")
+class LateFounderTest {
+
+    @TempDir Path directory;
+
+    private final List<Integer> ports = FreePorts.find(5);
+    private final List<Peer> founders = List.of(peer("n1", 0), peer("n2", 1), peer("n3", 2));
+    private final List<Peer> moved = List.of(peer("n1", 3), peer("n2", 4), peer("n3", 2));
+
+    @BeforeEach
+    void formWithoutTheThird() throws IOException {
+        ClusterId id = ClusterId.random();
+        for (Peer founder : founders) {
+            try (var data =
+                    DataDirectory.open(directory.resolve(founder.id()), founder.id(), "test")) {
+                data.keepFormation(new ClusterProposal(id.toString(), "n1", founders).text());
+                if (!founder.id().equals("n3")) {
+                    data.join(id);
+                }
+            }
+        }
+    }
+
+    /// Its settings have none of their addresses, so it learns of the cluster only when they call.
+    @Test
+    void itJoinsAlthoughAllOthersHaveMoved() {
+        whileTheOthersServe(() -> {
+            try (Concord late = Concord.open(settings(2, founders, "20s"))) {
+                Durable.await(() -> late.status().ready());
+                Store store = late.store().reading(Consistency.STRONG);
+                assertEquals(Value.of(1), store.get("key").orElseThrow().value());
+            }
+        });
+    }
+
+    /// It would stay a voter of the cluster that the operator is about to give up.
+    @Test
+    void theCallOfARecoveryDoesNotMakeItJoin() {
+        whileTheOthersServe(() -> {});
+        var late = start(settings(2, founders, "10s"));
+        Durable.await(() -> isListening(ports.get(2)));
+        assertThrows(
+                ConcordException.ConditionFailed.class,
+                () -> Concord.recover(settings(0, moved, "20s"), Set.of("n2", "n3")));
+        var failure = assertThrows(CompletionException.class, () -> late.join().close());
+        assertTrue(failure.toString().contains("Waiting for member n1"), failure::toString);
+    }
+
+    private void whileTheOthersServe(Runnable action) {
+        var opening = start(settings(0, moved, "20s"));
+        try (Concord second = Concord.open(settings(1, moved, "20s"));
+                Concord first = opening.join()) {
+            Durable.await(() -> first.status().ready() && second.status().ready());
+            first.store().put("key", Value.of(1));
+            action.run();
+        }
+    }
+
+    private static CompletableFuture<Concord> start(Settings settings) {
+        return CompletableFuture.supplyAsync(
+                () -> Concord.open(settings), Thread::startVirtualThread);
+    }
+
+    private static boolean isListening(int port) {
+        try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Peer peer(String id, int port) {
+        return new Peer(id, new Endpoint("127.0.0.1", ports.get(port)));
+    }
+
+    private Settings settings(int index, List<Peer> members, String timeout) {
+        Peer self = members.get(index);
+        String list = members.stream().map(Peer::toString).collect(Collectors.joining(","));
+        return Settings.parse(
+                Map.of(
+                        "node.id",
+                        self.id(),
+                        "data.dir",
+                        directory.resolve(self.id()).toString(),
+                        "raft.port",
+                        "" + self.address().port(),
+                        "cluster.name",
+                        "test",
+                        "cluster.members",
+                        list,
+                        "cluster.open-timeout",
+                        timeout));
+    }
+}
