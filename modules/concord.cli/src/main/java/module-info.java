@@ -14,7 +14,7 @@ module concord.cli {
     requires concord.client; // the client behind the remote commands
     requires concord.core;
     requires concord.json; // transactions and entries that are given as JSON
-    requires concord.tls; // makes certificates for development
+    requires concord.tls; // makes certificates
     requires info.picocli; // commands and options, built in code without reflection
     requires java.logging; // the common backend of System.Logger and SLF4J
     requires java.net.http; // reads etcd's JSON gateway

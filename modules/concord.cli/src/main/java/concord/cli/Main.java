@@ -131,7 +131,7 @@ public final class Main {
                 group(spec, "audit", "Reads the audit trail of a member.", "audit verify"),
                 AuditCommands.all(terminal, environment, directory));
         add(
-                group(spec, "cert", "Creates certificates for development.", "cert generate"),
+                group(spec, "cert", "Creates certificates.", "cert generate"),
                 List.of(new GenerateCommand(terminal, directory).spec()));
         add(spec, List.of(CompletionCommand.of(shell)));
         add(spec, List.of(version(shell)));

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Certificates and keys for a development cluster and its clients: six PEM files, or five with an
-/// existing CA, whose key is not copied.
+/// Certificates and keys for a cluster and its clients: six PEM files, or five with an existing CA,
+/// whose key is not copied.
 ///
 /// @param until the expiry time
 /// @param files the contents, by file name
@@ -78,7 +78,7 @@ record CertificateSet(Instant until, Map<String, String> files) {
     /// @throws ConcordException.InvalidRequest if a host name is invalid
     static CertificateSet make(List<String> hosts, Instant now, Duration life) {
         Instant until = now.plus(life).truncatedTo(ChronoUnit.SECONDS);
-        Authority authority = new Authority("Concord development CA", from(now), until);
+        Authority authority = new Authority("Concord CA", from(now), until);
         Map<String, String> files = new LinkedHashMap<>();
         add(files, CA, CA_KEY, authority.own());
         return issued(authority, files, hosts, now, until);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/// `concord cert generate`: generates a CA and certificates for development.
+/// `concord cert generate`: generates a CA and certificates.
 public final class GenerateCommand implements Callable<Integer> {
 
     private static final String OUT = "--out";
@@ -100,9 +100,9 @@ public final class GenerateCommand implements Callable<Integer> {
                 .sortOptions(false)
                 .description(
                         "Generates a certificate authority (CA), a server certificate and a client"
-                                + " certificate, with their keys, as PEM files. For development"
-                                + " only: the CA key is stored with the other files. Use --ca to"
-                                + " issue certificates for more members from the same CA.",
+                                + " certificate, with their keys, as PEM files. The CA key is"
+                                + " among them, so keep it off the members in production. Use --ca"
+                                + " to issue certificates for more members from the same CA.",
                         "")
                 .footer(
                         "",
@@ -190,7 +190,7 @@ public final class GenerateCommand implements Callable<Integer> {
 
     private static String text(Path out, Path authority, List<String> hosts, CertificateSet made) {
         return """
-        Generated development certificates, valid until %s:
+        Generated certificates, valid until %s:
           %s and %s: the certificate authority
           %s and %s: a server or member, as %s
           %s and %s: a client

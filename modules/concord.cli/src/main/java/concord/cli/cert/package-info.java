@@ -1,2 +1,2 @@
-/// `concord cert`: certificates for development.
+/// `concord cert`: a small certificate authority.
 package concord.cli.cert;

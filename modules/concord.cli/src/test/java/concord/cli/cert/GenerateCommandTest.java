@@ -118,7 +118,7 @@ class GenerateCommandTest {
         assertEquals(ExitCode.OK, generate("--out", "my certs", "--host", "db"));
         assertEquals(
                 """
-                Generated development certificates, valid until TIME:
+                Generated certificates, valid until TIME:
                   'my certs/ca.pem' and 'my certs/ca-key.pem': the certificate authority
                   'my certs/server.pem' and 'my certs/server-key.pem': a server or member, as\
                  localhost, 127.0.0.1, ::1, db
