@@ -87,6 +87,9 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: concord}
+      annotations:
+        # The cluster autoscaler otherwise never empties a node with such a pod.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: concord
       automountServiceAccountToken: false
