@@ -1,4 +1,4 @@
-"""Measures sections of docs/performance.md and rewrites their tables and plots, and the README's speed table."""
+"""Measures sections of the pages of results and rewrites their tables and plots, and the README's speed table."""
 import argparse
 import datetime
 import pathlib
@@ -16,6 +16,11 @@ from sections import SECTIONS
 
 PACKAGES = {"curl": "curl", "etcd": "etcd-server", "gnuplot": "gnuplot-nox", "go": "golang-go golang-etcd-server-dev",
             "wrk": "wrk"}
+THROUGHPUT = pathlib.Path("tests/bench/throughput.md")
+
+
+def page_of(name, arguments):
+    return arguments.page or (THROUGHPUT if page.has(THROUGHPUT, name) else readme.PAGE)
 
 
 def parse_arguments():
@@ -26,8 +31,8 @@ def parse_arguments():
                              " below 1 the data shrinks to a tenth")
     parser.add_argument("--short", dest="length", action="store_const", const=0.5,
                         help="rough figures within ten minutes; the same as --length 0.5")
-    parser.add_argument("--page", type=pathlib.Path, default=readme.PAGE,
-                        help="the page to rewrite; another one leaves the README unchanged")
+    parser.add_argument("--page", type=pathlib.Path,
+                        help="a copy of a page to rewrite instead, which leaves the README unchanged")
     arguments = parser.parse_intermixed_args()
     arguments.sections = arguments.sections or list(SECTIONS)
     if not 0 < arguments.length <= 100:
@@ -36,7 +41,7 @@ def parse_arguments():
         if name not in SECTIONS:
             parser.error(f"there is no section {name}; choose from {', '.join(SECTIONS)}")
         try:
-            page.split(arguments.page, name)
+            page.split(page_of(name, arguments), name)
         except (OSError, ValueError) as error:
             parser.error(str(error))
     return arguments
@@ -51,10 +56,11 @@ def missing(names):
 def measure(name, arguments, machine):
     if advice := missing([name]):
         raise RuntimeError(advice)
-    text = SECTIONS[name].measure(Runner(name, arguments.length, arguments.page.parent))
+    path = page_of(name, arguments)
+    text = SECTIONS[name].measure(Runner(name, arguments.length, path.parent))
     source = f"`tests/bench/run all --length {arguments.length:g} {name}`, {datetime.date.today()}. {machine}"
-    page.replace(arguments.page, name, f"{text}\n\n<sub>{source}</sub>")
-    if arguments.page.resolve() == readme.PAGE.resolve():
+    page.replace(path, name, f"{text}\n\n<sub>{source}</sub>")
+    if not arguments.page:
         readme.write()
     print(f"\n{text}\n")
 

@@ -2,6 +2,10 @@
 import subprocess
 
 
+def has(path, name):
+    return f"<!-- bench:{name} -->" in path.read_text("utf-8")
+
+
 def split(path, name):
     """Returns the page up to and from the markers of a section."""
     begin, end = f"<!-- bench:{name} -->", f"<!-- /bench:{name} -->"
