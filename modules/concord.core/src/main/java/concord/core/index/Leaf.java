@@ -18,12 +18,13 @@ final class Leaf<T extends Ordered> extends Node {
         this.elements = elements;
     }
 
-    /// A leaf of elements that are in order.
+    static <T extends Ordered> Leaf<T> empty() {
+        return new Leaf<>(new byte[0], new long[0], new Object[0]);
+    }
+
+    /// A leaf of one or more elements that are in order.
     static <T extends Ordered> Leaf<T> of(Object[] elements) {
         int count = elements.length;
-        if (count == 0) {
-            return new Leaf<>(new byte[0], new long[0], elements);
-        }
         byte[] prefix = common(order(elements[0]), order(elements[count - 1]));
         long[] heads = new long[count];
         for (int i = 0; i < count; i++) {
@@ -36,6 +37,12 @@ final class Leaf<T extends Ordered> extends Node {
         return ((Ordered) element).order();
     }
 
+    /// Spares a scan the cache miss on the heads.
+    @Override
+    int count() {
+        return elements.length;
+    }
+
     @Override
     byte[] key(int index) {
         return order(elements[index]);
@@ -44,6 +51,15 @@ final class Leaf<T extends Ordered> extends Node {
     @SuppressWarnings("unchecked") // holds only elements of type T
     T element(int index) {
         return (T) elements[index];
+    }
+
+    /// Calls [Ordered#prefetch] in a loop so short that the processor overlaps the cache misses.
+    long prefetch(int from, int to) {
+        long sum = 0;
+        for (int i = from; i < to; i++) {
+            sum += element(i).prefetch();
+        }
+        return sum;
     }
 
     Leaf<T> with(int index, T element) {

@@ -21,13 +21,13 @@ abstract class Node {
     abstract byte[] key(int index);
 
     /// Returns the number of keys.
-    final int count() {
+    int count() {
         return heads.length;
     }
 
     /// Counts the keys less than `key`, or less than or equal to it if `inclusive`.
     final int position(byte[] key, boolean inclusive) {
-        int count = count();
+        int count = heads.length;
         if (count == 0) {
             return 0;
         }

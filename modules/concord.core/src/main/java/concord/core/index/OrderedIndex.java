@@ -1,15 +1,14 @@
 package concord.core.index;
 
 import java.util.Iterator;
-import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /// A B+ tree with a single writer and lock-free readers.
 ///
 /// Leaves are copy-on-write and published with one release store; splits and merges also replace
-/// inner nodes. Readers therefore always see complete nodes. An iterator traverses one leaf as it
-/// found it, then locates the next from the root. It is weakly consistent: elements present
-/// throughout appear exactly once, and concurrent insertions and removals may or may not be seen.
+/// inner nodes. Readers therefore always see complete nodes. An iterator is weakly consistent:
+/// elements present throughout appear exactly once, and concurrent insertions and removals may or
+/// may not be seen.
 ///
 /// This is Bayer and McCreight's tree with the data in the leaves. The key heads are the "poor
 /// man's normalized keys" of Graefe, Modern B-Tree Techniques (2011).
@@ -20,8 +19,7 @@ public final class OrderedIndex<T extends Ordered> {
     private static final int MAX_HEIGHT = 16;
     private static final int SPARSE = Leaf.MAX / 4;
 
-    /// Tests count its nodes.
-    volatile Node root = Leaf.of(new Object[0]);
+    volatile Node root = Leaf.empty();
 
     private long size;
 
@@ -51,7 +49,7 @@ public final class OrderedIndex<T extends Ordered> {
     }
 
     @SuppressWarnings("unchecked") // every other node is a leaf of T
-    private Leaf<T> leaf(Node node) {
+    Leaf<T> leaf(Node node) {
         return (Leaf<T>) node;
     }
 
@@ -151,7 +149,7 @@ public final class OrderedIndex<T extends Ordered> {
     /// Removes the empty node at a level of the path.
     private void drop(int level) {
         if (level == 0) {
-            root = Leaf.of(new Object[0]);
+            root = Leaf.empty();
             return;
         }
         Inner parent = path[level - 1];
@@ -212,117 +210,13 @@ public final class OrderedIndex<T extends Ordered> {
         replace(level, node);
     }
 
-    /// Iterates upward from a sort key, or from the start if it is null.
-    public Iterator<T> ascending(byte @Nullable [] fromInclusive) {
-        return new Ascending(fromInclusive);
+    /// Iterates upward over a range of sort keys. A null bound leaves that side open.
+    public Iterator<T> ascending(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
+        return new RangeIterator<>(this, fromInclusive, toExclusive, 1);
     }
 
-    /// Iterates downward from just below a sort key, or from the end if it is null.
-    public Iterator<T> descending(byte @Nullable [] toExclusive) {
-        return new Descending(toExclusive);
-    }
-
-    /// Finds the leaf with the first element after `key`, or at it if `inclusive`. A null key finds
-    /// the first leaf.
-    private @Nullable Leaf<T> leafFrom(Node node, byte @Nullable [] key, boolean inclusive) {
-        if (!(node instanceof Inner inner)) {
-            Leaf<T> leaf = leaf(node);
-            int index = key == null ? 0 : leaf.position(key, !inclusive);
-            return index < leaf.count() ? leaf : null;
-        }
-        for (int i = key == null ? 0 : inner.childOf(key); i < inner.children(); i++) {
-            Leaf<T> found = leafFrom(inner.child(i), key, inclusive);
-            if (found != null) {
-                return found;
-            }
-        }
-        return null;
-    }
-
-    /// Finds the leaf with the last element before `key`. A null key finds the last leaf.
-    private @Nullable Leaf<T> leafBefore(Node node, byte @Nullable [] key) {
-        if (!(node instanceof Inner inner)) {
-            Leaf<T> leaf = leaf(node);
-            int index = key == null ? leaf.count() : leaf.position(key, false);
-            return index > 0 ? leaf : null;
-        }
-        for (int i = key == null ? inner.children() - 1 : inner.childOf(key); i >= 0; i--) {
-            Leaf<T> found = leafBefore(inner.child(i), key);
-            if (found != null) {
-                return found;
-            }
-        }
-        return null;
-    }
-
-    private final class Ascending implements Iterator<T> {
-
-        private @Nullable Leaf<T> leaf;
-        private int index;
-
-        Ascending(byte @Nullable [] from) {
-            seek(from, true);
-        }
-
-        private void seek(byte @Nullable [] key, boolean inclusive) {
-            Leaf<T> found = leafFrom(root, key, inclusive);
-            leaf = found;
-            index = found == null || key == null ? 0 : found.position(key, !inclusive);
-        }
-
-        @Override
-        public boolean hasNext() {
-            return leaf != null;
-        }
-
-        @Override
-        public T next() {
-            Leaf<T> at = leaf;
-            if (at == null) {
-                throw new NoSuchElementException();
-            }
-            T element = at.element(index++);
-            if (index == at.count()) {
-                seek(element.order(), false);
-            }
-            return element;
-        }
-    }
-
-    private final class Descending implements Iterator<T> {
-
-        private @Nullable Leaf<T> leaf;
-        private int index;
-
-        Descending(byte @Nullable [] to) {
-            seek(to);
-        }
-
-        private void seek(byte @Nullable [] key) {
-            Leaf<T> found = leafBefore(root, key);
-            leaf = found;
-            index =
-                    found == null
-                            ? 0
-                            : (key == null ? found.count() : found.position(key, false)) - 1;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return leaf != null;
-        }
-
-        @Override
-        public T next() {
-            Leaf<T> at = leaf;
-            if (at == null) {
-                throw new NoSuchElementException();
-            }
-            T element = at.element(index--);
-            if (index < 0) {
-                seek(element.order());
-            }
-            return element;
-        }
+    /// Iterates downward over a range of sort keys. A null bound leaves that side open.
+    public Iterator<T> descending(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
+        return new RangeIterator<>(this, fromInclusive, toExclusive, -1);
     }
 }

@@ -55,6 +55,13 @@ final class Chain implements Ordered {
         return key;
     }
 
+    /// A version often lies on two cache lines, so this reads fields near both of its ends.
+    @Override
+    public long prefetch() {
+        Version newest = head;
+        return newest.isAbsent() ? 0 : newest.version;
+    }
+
     boolean is(int hash, byte[] key) {
         return this.hash == hash && Arrays.equals(this.key, key);
     }

@@ -1,9 +1,16 @@
 package concord.core.machine;
 
+import static java.util.Arrays.compareUnsigned;
+
 import concord.core.Key;
+import concord.core.Range;
+import concord.core.index.Ordered;
 import concord.core.index.OrderedIndex;
 import concord.core.value.StoredKey;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The version chains, indexed by hash and in key order.
@@ -29,12 +36,35 @@ final class Entries {
 
     /// All chains from a key on, in order; on any thread.
     Iterator<Chain> ascending(@Nullable Key fromInclusive) {
-        return order.ascending(fromInclusive == null ? null : StoredKey.of(fromInclusive).array());
+        byte[] from = fromInclusive == null ? null : StoredKey.of(fromInclusive).array();
+        return order.ascending(from, null);
     }
 
-    /// All chains before a key, the last one first; on any thread.
-    Iterator<Chain> descending(@Nullable Key toExclusive) {
-        return order.descending(toExclusive == null ? null : StoredKey.of(toExclusive).array());
+    /// The chains of a range after its cursor, in its direction; on any thread.
+    Iterator<Chain> in(Range range) {
+        Optional<Key> only = range.onlyKey();
+        if (only.isPresent()) {
+            Chain chain = get(only.get());
+            return chain == null ? Collections.emptyIterator() : List.of(chain).iterator();
+        }
+        byte[] from = bytes(range.from());
+        byte[] to = bytes(range.to());
+        byte[] after = bytes(range.after());
+        if (to != null && range.toInclusive()) {
+            to = Ordered.successor(to);
+        }
+        if (range.descending()) {
+            boolean isNarrower = after != null && (to == null || compareUnsigned(after, to) < 0);
+            return order.descending(from, isNarrower ? after : to);
+        }
+        if (after != null && (from == null || compareUnsigned(after, from) >= 0)) {
+            from = Ordered.successor(after);
+        }
+        return order.ascending(from, to);
+    }
+
+    private static byte @Nullable [] bytes(Optional<Key> key) {
+        return key.isPresent() ? StoredKey.of(key.get()).array() : null;
     }
 
     long keys() {

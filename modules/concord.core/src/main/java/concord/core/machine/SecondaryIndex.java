@@ -207,7 +207,8 @@ final class SecondaryIndex {
         within(Sargable.tooMany()).forEachRemaining(posting -> searched.add(posting.chain));
         // Keys whose place is known, and at or after the next posting.
         NavigableMap<byte[], Chain> placed = search(searched.iterator(), span, shown);
-        Lookahead<Posting> all = within(span);
+        Iterator<Posting> inSpan = within(span);
+        Lookahead<Posting> all = new Lookahead<>(() -> inSpan.hasNext() ? inSpan.next() : null);
         return new Lookahead<>(() -> {
             while (all.hasNext()
                     && (placed.isEmpty()
@@ -229,12 +230,8 @@ final class SecondaryIndex {
         });
     }
 
-    private Lookahead<Posting> within(Span span) {
-        Iterator<Posting> all = postings.ascending(span.from());
-        return new Lookahead<>(() -> {
-            Posting next = all.hasNext() ? all.next() : null;
-            return next != null && span.reaches(next.order) ? next : null;
-        });
+    private Iterator<Posting> within(Span span) {
+        return postings.ascending(span.from(), span.to());
     }
 
     /// The keys that may have a value within one of some spans.

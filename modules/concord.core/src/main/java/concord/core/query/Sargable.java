@@ -32,14 +32,15 @@ public record Sargable(Predicate predicate, String pointer, boolean isEquality, 
             return from;
         }
 
-        /// Returns whether `bytes` is below the upper bound.
-        public boolean reaches(byte[] bytes) {
-            return Arrays.compareUnsigned(bytes, to) < 0;
+        /// The first encoding after it.
+        public byte[] to() {
+            return to;
         }
 
         /// Whether an encoding belongs to it.
         public boolean contains(byte[] encoded) {
-            return Arrays.compareUnsigned(encoded, from) >= 0 && reaches(encoded);
+            return Arrays.compareUnsigned(encoded, from) >= 0
+                    && Arrays.compareUnsigned(encoded, to) < 0;
         }
     }
 

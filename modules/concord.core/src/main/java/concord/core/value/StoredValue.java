@@ -20,6 +20,9 @@ public final class StoredValue implements Value {
     public static final byte RAW_DEFLATED = 2;
     static final byte JSON_DEFLATED = 3;
 
+    /// JSON's `null`, which thus needs no parser to be loaded.
+    public static final StoredValue NULL = json("null".getBytes(StandardCharsets.US_ASCII));
+
     private final byte kind;
     private final byte[] bytes;
 

@@ -57,6 +57,7 @@ class OrderedIndexTest {
                             change(index, model, key(random), random.nextInt(10) < insertsOfTen);
                         }
                         compare(index, model, key(random));
+                        compare(index, model, key(random), key(random));
                         compare(index, model, null);
                     }
                     for (byte[] key : List.copyOf(model.keySet())) {
@@ -110,7 +111,7 @@ class OrderedIndexTest {
                 assertTrue(index.remove(number(i - 100)));
             }
         }
-        assertEquals(100, all(index.ascending(null)).size());
+        assertEquals(100, all(index.ascending(null, null)).size());
         assertTrue(nodes(index.root) < 10, nodes(index.root) + " nodes for 100 elements");
     }
 
@@ -163,13 +164,22 @@ class OrderedIndexTest {
 
     private static void compare(
             OrderedIndex<Item> index, NavigableMap<byte[], Item> model, byte @Nullable [] key) {
-        assertEquals(
-                List.copyOf((key == null ? model : model.tailMap(key, true)).values()),
-                all(index.ascending(key)));
-        assertEquals(
-                List.copyOf(
-                        (key == null ? model : model.headMap(key, false)).descendingMap().values()),
-                all(index.descending(key)));
+        compare(index, model, key, null);
+        compare(index, model, null, key);
+    }
+
+    private static void compare(
+            OrderedIndex<Item> index,
+            NavigableMap<byte[], Item> model,
+            byte @Nullable [] from,
+            byte @Nullable [] to) {
+        List<Item> within =
+                model.values().stream()
+                        .filter(it -> from == null || Arrays.compareUnsigned(it.key, from) >= 0)
+                        .filter(it -> to == null || Arrays.compareUnsigned(it.key, to) < 0)
+                        .toList();
+        assertEquals(within, all(index.ascending(from, to)));
+        assertEquals(within.reversed(), all(index.descending(from, to)));
     }
 
     private static List<Item> all(Iterator<Item> items) {
@@ -204,6 +214,67 @@ class OrderedIndexTest {
         return ByteBuffer.allocate(8).putInt(7).putInt(number).array();
     }
 
+    @Test
+    void aRangeMayEndAtOrBesideTheEdgeOfAnyNode() {
+        OrderedIndex<Item> index = new OrderedIndex<>();
+        TreeMap<byte[], Item> model = new TreeMap<>(Arrays::compareUnsigned);
+        int edge = Leaf.MAX * Inner.MAX;
+        for (int i = 0; i < edge + 3 * Leaf.MAX; i++) {
+            change(index, model, number(i), true);
+        }
+        for (int leaves = -2; leaves <= 2; leaves++) {
+            for (int beside = -1; beside <= 1; beside++) {
+                byte[] bound = number(edge + leaves * Leaf.MAX + beside);
+                compare(index, model, number(edge - Leaf.MAX), bound);
+                compare(index, model, bound, number(edge + Leaf.MAX));
+            }
+        }
+    }
+
+    /// Runs of keys come and go near the iterator, so that its leaf and that leaf's parent are
+    /// split, joined and dropped. Every thousandth key stays.
+    @Test
+    void anIteratorOutlastsItsNodes() {
+        int numbers = 20_000;
+        Seeds.each(
+                6,
+                random -> {
+                    OrderedIndex<Item> index = new OrderedIndex<>();
+                    for (int i = 0; i < numbers; i++) {
+                        index.insert(new Item(number(i)));
+                    }
+                    int step = random.nextBoolean() ? 1 : -1;
+                    Iterator<Item> items =
+                            step > 0 ? index.ascending(null, null) : index.descending(null, null);
+                    int last = step > 0 ? -1 : numbers;
+                    int stayed = 0;
+                    while (items.hasNext()) {
+                        int number = ByteBuffer.wrap(items.next().key).getInt(4);
+                        assertTrue((number - last) * step > 0, number + " comes after " + last);
+                        last = number;
+                        stayed += number % 1_000 == 0 ? 1 : 0;
+                        if (random.nextInt(300) == 0) {
+                            int from = Math.max(0, number + random.nextInt(-4_000, 2_000));
+                            int to = Math.min(numbers, from + random.nextInt(5_000));
+                            changeAllButThousands(index, from, to, random.nextBoolean());
+                        }
+                    }
+                    assertEquals(numbers / 1_000, stayed);
+                });
+    }
+
+    private static void changeAllButThousands(
+            OrderedIndex<Item> index, int from, int to, boolean inserts) {
+        for (int i = from; i < to; i++) {
+            if (i % 1_000 != 0) {
+                index.remove(number(i));
+                if (inserts) {
+                    index.insert(new Item(number(i)));
+                }
+            }
+        }
+    }
+
     /// Even numbers stay for ever, odd ones come and go: a scan sees each even one once.
     @Test
     void readersMeetWhatStaysOnceAndInOrder() throws Exception {
@@ -234,7 +305,7 @@ class OrderedIndexTest {
 
     private static void walk(OrderedIndex<Item> index, int numbers, boolean up) {
         for (int round = 0; round < 300; round++) {
-            Iterator<Item> items = up ? index.ascending(null) : index.descending(null);
+            Iterator<Item> items = up ? index.ascending(null, null) : index.descending(null, null);
             int last = up ? -1 : numbers;
             int evens = 0;
             while (items.hasNext()) {
@@ -250,8 +321,8 @@ class OrderedIndexTest {
     @Test
     void emptyItHasNothing() {
         OrderedIndex<Item> index = new OrderedIndex<>();
-        assertFalse(index.ascending(null).hasNext());
-        assertFalse(index.descending(null).hasNext());
+        assertFalse(index.ascending(null, null).hasNext());
+        assertFalse(index.descending(null, null).hasNext());
         assertFalse(index.remove(number(1)));
     }
 }
