@@ -12,6 +12,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.util.List;
 
@@ -51,7 +52,7 @@ public final class Barrier {
         while (true) {
             try (KeptLease lease = KeptLease.grant(store, ttl)) {
                 Key own = Key.of(prefix + lease.id());
-                store.put(own.toString(), Value.json("null"), Lifetime.lease(lease.id()));
+                store.put(own.toString(), StoredValue.NULL, Lifetime.lease(lease.id()));
                 List<Key> keys;
                 do {
                     Page page =

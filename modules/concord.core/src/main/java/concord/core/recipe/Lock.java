@@ -2,6 +2,7 @@ package concord.core.recipe;
 
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,7 +60,7 @@ public final class Lock implements ReleasedLock {
         return QueueEntry.acquire(
                         store,
                         "locks/" + name + "/",
-                        holder.isEmpty() ? Value.json("null") : Value.of(holder),
+                        holder.isEmpty() ? StoredValue.NULL : Value.of(holder),
                         ttl,
                         1,
                         patience)

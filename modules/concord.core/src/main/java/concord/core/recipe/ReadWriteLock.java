@@ -1,7 +1,7 @@
 package concord.core.recipe;
 
 import concord.core.Store;
-import concord.core.Value;
+import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -45,7 +45,7 @@ public final class ReadWriteLock {
     }
 
     private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration patience) {
-        return QueueEntry.acquire(store, prefix, Value.json("null"), ttl, queue, patience)
+        return QueueEntry.acquire(store, prefix, StoredValue.NULL, ttl, queue, patience)
                 .map(Lock.Held::new);
     }
 }
