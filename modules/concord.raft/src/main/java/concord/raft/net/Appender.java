@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Entries and commit notices use the bulk connection, and heartbeats the other one, so a large
 /// entry on a slow link causes no election. A follower whose callers wait for a commit is notified
-/// at once. So are the others, except in a stream of entries: the next one then carries the commit,
-/// or a notice after 10 ms without one.
+/// at once, and of the next few too, since a waiter for a lock waits for another's write. So are
+/// the others, except in a stream of entries: the next one then carries the commit, or a notice 10
+/// ms after the follower's last acknowledgement.
 ///
 /// A learner gets only committed entries, and so needs no notices. Unless its callers wait, it gets
 /// them at most every 20 ms, which bounds the leader's work for many learners.
@@ -46,6 +47,7 @@ final class Appender extends LogAppenderBase {
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
     private static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int AWAITED_AFTER_OWN = 8;
     private static final long LEARNER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /// Longer than the members of a cluster need to stop one after another.
@@ -89,10 +91,16 @@ final class Appender extends LogAppenderBase {
 
     private long told = -1;
 
-    /// When entries were last sent, and whether that was soon after the ones before.
+    /// When entries were last sent.
     private long sentNanos = System.nanoTime();
 
+    /// When entries were last sent or acknowledged. A pause is counted from here, so that a slow
+    /// round does not end a stream.
+    private long busyNanos = sentNanos;
+
+    /// Whether the last entries were sent after no more than a short pause.
     private boolean isStream;
+
     private boolean isAdvanceScheduled;
 
     Appender(
@@ -170,7 +178,7 @@ final class Appender extends LogAppenderBase {
                 advanceLearner();
                 return;
             }
-            boolean isUrgent = noticed < awaited.get();
+            boolean isUrgent = noticed < awaited.get() + AWAITED_AFTER_OWN;
             if (isUrgent) {
                 sendNotice(); // entries carry the commit too, but it counts after their fsync
             }
@@ -266,8 +274,9 @@ final class Appender extends LogAppenderBase {
                 request(excerpt.entries(), excerpt.previous(), callId++);
         entries().send(request);
         long now = System.nanoTime();
-        isStream = now - sentNanos < STREAM_NANOS;
+        isStream = now - busyNanos < STREAM_NANOS;
         sentNanos = now;
+        busyNanos = now;
         inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), now);
         getFollower().increaseNextIndex(excerpt.last() + 1);
         told = Math.max(told, request.getLeaderCommit());
@@ -303,7 +312,7 @@ final class Appender extends LogAppenderBase {
     }
 
     private void noticeSoon() {
-        long left = STREAM_NANOS - (System.nanoTime() - sentNanos);
+        long left = STREAM_NANOS - (System.nanoTime() - busyNanos);
         if (!isStream || left <= 0) {
             sendNotice();
         } else {
@@ -414,6 +423,7 @@ final class Appender extends LogAppenderBase {
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.getMatchIndex(), reply.getFollowerCommit());
                 if (follower.updateMatchIndex(match) && !isLearner()) {
+                    busyNanos = heardNanos;
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (!isActive && match >= begunAt) {
