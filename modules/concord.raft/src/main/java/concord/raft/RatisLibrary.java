@@ -74,17 +74,24 @@ final class RatisLibrary {
 
     /// Netty does without `Unsafe` and native libraries unless the JVM allows them.
     private static void avoidWarnings(Module ratis) throws ReflectiveOperationException {
-        if (!"allow".equals(System.getProperty("sun.misc.unsafe.memory.access"))) {
-            tellNetty("noUnsafe");
+        boolean hasUnsafe = "allow".equals(System.getProperty("sun.misc.unsafe.memory.access"));
+        boolean hasNative = (boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(ratis);
+        if (!hasUnsafe) {
+            set("netty.noUnsafe", "true");
         }
-        if (!(boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(ratis)) {
-            tellNetty("transport.noNative");
-            tellNetty("handler.ssl.noOpenSsl");
+        if (!hasNative) {
+            set("netty.transport.noNative", "true");
+            set("netty.handler.ssl.noOpenSsl", "true");
+        }
+        if (!hasUnsafe && !hasNative) {
+            // All buffers are then arrays, and a new one costs less than the code of a pool.
+            set("netty.allocator.type", "unpooled");
+            set("grpc.netty.useCustomAllocator", "false");
         }
     }
 
-    private static void tellNetty(String option) {
-        System.getProperties()
-                .putIfAbsent("org.apache.ratis.thirdparty.io.netty." + option, "true");
+    /// Sets a property of a library that Ratis has relocated, unless the application has.
+    private static void set(String property, String value) {
+        System.getProperties().putIfAbsent("org.apache.ratis.thirdparty.io." + property, value);
     }
 }
