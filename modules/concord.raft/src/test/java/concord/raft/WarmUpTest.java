@@ -20,8 +20,8 @@ class WarmUpTest {
         try (TestCluster cluster = TestCluster.of(2).start(directory)) {
             cluster.awaitLeader();
             Concord follower = cluster.member(ClusterFaultsTest.follower(cluster));
-            follower.store().put("key", Value.of(1));
-            long revision = follower.store().put("key", Value.of(2)).revision();
+            follower.store().put("warm-up", Value.of(1)); // the key that its rounds name
+            long revision = follower.store().put("warm-up", Value.of(2)).revision();
             long oldest = follower.vitals().oldestRevision();
             long index = follower.status().commitIndex();
 

@@ -2,7 +2,9 @@ package concord.core.member;
 
 import concord.core.CompressionStatistics;
 import concord.core.ConcordException;
+import concord.core.Condition;
 import concord.core.Consistency;
+import concord.core.Delete;
 import concord.core.Member;
 import concord.core.Quorum;
 import concord.core.Role;
@@ -314,8 +316,11 @@ public final class LocalMember implements AutoCloseable {
 
     /// Runs rounds that have no effect.
     public void warmUp(int rounds) {
+        // This takes the path of all writes of a key, even in a full store. No key has that
+        // version.
+        Delete nothing = Delete.of("warm-up").when(Condition.version(Long.MAX_VALUE));
         for (int round = 0; round < rounds; round++) {
-            calls.write(new Command.Tick(0), reply -> reply, context.timeout());
+            calls.write(new Command.Write(nothing), reply -> reply, context.timeout());
             calls.awaitBarrier(context.reading(Consistency.STRONG));
         }
     }
