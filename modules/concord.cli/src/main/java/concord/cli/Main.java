@@ -73,7 +73,7 @@ public final class Main {
     ///
     /// @return its exit code
     public int run(String... arguments) {
-        return commands()
+        return commands(arguments.length == 0 ? "" : arguments[0])
                 .setOut(writer(terminal.out()))
                 .setErr(writer(terminal.err()))
                 .setParameterExceptionHandler((e, _) -> refuse(e))
@@ -85,7 +85,8 @@ public final class Main {
         return new PrintWriter(stream, true, stream.charset());
     }
 
-    private CommandLine commands() {
+    /// @param first the first argument
+    private CommandLine commands(String first) {
         CommandSpec spec =
                 command("concord", "A strongly consistent key-value store.", this::askForCommand);
         spec.addOption(
@@ -95,9 +96,19 @@ public final class Main {
                         .build());
         spec.versionProvider(() -> new String[] {Release.describe()});
         SettingOptions options = new SettingOptions(environment, directory, Settings.known());
-        Shell shell = new Shell(terminal, environment, directory);
         spec.addSubcommand("start", new StartCommand(terminal, environment, options).spec());
         spec.addSubcommand("etcd", new EtcdCommand(terminal, environment).spec());
+        // A server does not wait for the other commands to be described.
+        if (!spec.subcommands().containsKey(first)) {
+            addTools(spec, options);
+        }
+        spec.usageMessage().footer("", "Run 'concord COMMAND --help' for details.");
+        // The commands interpret a leading @ themselves, as a value or a file to read.
+        return new CommandLine(spec).setExpandAtFiles(false);
+    }
+
+    private void addTools(CommandSpec spec, SettingOptions options) {
+        Shell shell = new Shell(terminal, environment, directory);
         add(spec, RemoteCommands.alone(shell));
         add(spec, List.of(DoctorCommand.spec(shell, options, Settings.known())));
         add(spec, List.of(ConsoleCommand.spec(shell)));
@@ -135,9 +146,6 @@ public final class Main {
                 List.of(new GenerateCommand(terminal, directory).spec()));
         add(spec, List.of(CompletionCommand.of(shell)));
         add(spec, List.of(version(shell)));
-        spec.usageMessage().footer("", "Run 'concord COMMAND --help' for details.");
-        // The commands interpret a leading @ themselves, as a value or a file to read.
-        return new CommandLine(spec).setExpandAtFiles(false);
     }
 
     private static void add(CommandSpec group, List<CommandSpec> commands) {

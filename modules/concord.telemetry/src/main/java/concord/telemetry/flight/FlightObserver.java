@@ -2,12 +2,20 @@ package concord.telemetry.flight;
 
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
+import jdk.jfr.FlightRecorder;
 
 /// Reports a member's timings to Java Flight Recorder.
 final class FlightObserver implements Observer {
 
     @Override
     public void on(Event event) {
+        // The first use of an event's class would load and set up the whole recorder.
+        if (FlightRecorder.isInitialized()) {
+            record(event);
+        }
+    }
+
+    private static void record(Event event) {
         switch (event) {
             case Event.Committed(int proposals, long nanos) -> {
                 var commit = new FlightEvents.Commit();
