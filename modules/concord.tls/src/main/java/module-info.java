@@ -1,7 +1,7 @@
 import org.jspecify.annotations.NullMarked;
 
 /// Loads TLS certificates and keys from PEM files, reloads them when they change, and generates
-/// them for development or from a shared secret.
+/// them with a small CA or from a shared secret.
 ///
 /// The module opens no sockets. The Raft transport, the HTTP server and the command line use it
 /// with their own settings.

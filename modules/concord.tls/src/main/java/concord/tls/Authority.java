@@ -20,8 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/// A certificate authority (RFC 5280) for development and tests. It holds its key in process and
-/// keeps no record of issued certificates.
+/// A small certificate authority (RFC 5280). It holds its key in process and keeps no record of
+/// issued certificates.
 ///
 /// The JDK exports no API for creating certificates. This class uses EC P-256 keys and ECDSA with
 /// SHA-256, which all implementations of TLS 1.2 and 1.3 support.
