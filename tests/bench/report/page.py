@@ -2,13 +2,17 @@
 import subprocess
 
 
+def markers(name):
+    return f"<!-- bench:{name} -->", f"<!-- /bench:{name} -->"
+
+
 def has(path, name):
-    return f"<!-- bench:{name} -->" in path.read_text("utf-8")
+    return markers(name)[0] in path.read_text("utf-8")
 
 
 def split(path, name):
     """Returns the page up to and from the markers of a section."""
-    begin, end = f"<!-- bench:{name} -->", f"<!-- /bench:{name} -->"
+    begin, end = markers(name)
     head, _, rest = path.read_text("utf-8").partition(begin)
     _, found, tail = rest.partition(end)
     if not found:

@@ -59,7 +59,7 @@ class Runner:
         process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                    text=True, errors="replace", start_new_session=True,
                                    env=os.environ | {"BENCH_BUILD": "no", "LC_ALL": "C.UTF-8"})
-        limit = 600 + 200 * self.length
+        limit = 900 + 200 * self.length
         watchdog = threading.Timer(limit, stop, [process, signal.SIGKILL])
         watchdog.start()
         try:

@@ -123,6 +123,19 @@ def light(run):
         f"Medians of {many} rounds ({few} at a fixed rate), each on new clusters."])
 
 
+@section("curl", "etcd", "go", image=True)
+def start(run):
+    few = min(run.rounds, 3)
+    out = run("light", "start", few)
+    targets = {"concord": "Concord", "cold": "Concord without its warm-up", "etcd": etcd_version()}
+    figures = [("CPU time of the start", "start", "cpuus", micros),
+               ("then p99 of a put, at 100 a second", "100/0ms", "p99us", micros),
+               ("then put, 1 client", "put/1", "rate", rate)]
+    rows = [[label, *(text(out.median(field, load=load, target=target)) for target in targets)]
+            for label, load, field, text in figures]
+    return f"{table(['Three members', *targets.values()], rows)}\n\n{rounds(run)}, each on new clusters."
+
+
 @section("curl", "go", image=True)
 def instances(run):
     few, sizes = min(run.rounds, 3), (3, 7, 20)
@@ -235,7 +248,7 @@ def machine(run):
     rows = [[label, micros(time[call, "concord"]), micros(time[call, "mvstore"]),
              ratio(time[call, "mvstore"] / time[call, "concord"])] for call, label in calls.items()]
     header = ["Operation", "Concord", f"H2 MVStore {jar('h2-mvstore')}", "Concord's rate to MVStore's"]
-    return f"{table(header, rows)}\n\n{count(keys)} keys, one JVM for each figure. {timing(run, seconds, seconds)}"
+    return f"{table(header, rows)}\n\n{count(keys)} keys, one JVM for each figure, with a full collection after the inserts. {timing(run, seconds, seconds)}"
 
 
 @section()

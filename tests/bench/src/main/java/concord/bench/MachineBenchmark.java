@@ -87,6 +87,7 @@ public class MachineBenchmark {
             values[i] = Value.raw(value);
         }
         map = insertAll(target());
+        System.gc(); // else the first young collections of each trial copy all that was inserted
     }
 
     private Target insertAll(Target into) {
