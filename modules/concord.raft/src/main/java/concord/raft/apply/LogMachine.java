@@ -67,7 +67,6 @@ public final class LogMachine extends BaseStateMachine
     /// Held by the thread that applies, captures or restores.
     private final Object applyLock = new Object();
 
-    private volatile boolean broken;
     private volatile boolean isPartial;
     private volatile boolean ended;
     private volatile boolean hasSkipped;
@@ -181,7 +180,6 @@ public final class LogMachine extends BaseStateMachine
             listener.onReplaced(at.getIndex());
             deleteReceived();
         } catch (IOException | RuntimeException e) {
-            broken = true;
             listener.onFailed(
                     "the leader's snapshot could not be loaded ("
                             + e.getMessage()
@@ -359,7 +357,7 @@ public final class LogMachine extends BaseStateMachine
             }
             listener.onAdvanced(at.getIndex());
         } catch (Throwable e) {
-            // Not rethrown: closing Ratis waits for this thread, and would hang if it threw.
+            // Not rethrown: the listener stops the member, and gives a better reason than Ratis.
             isPartial = true;
             end();
             if (e instanceof ConcordException.OpenFailed refused) {
@@ -407,11 +405,6 @@ public final class LogMachine extends BaseStateMachine
     /// Whether it is loading a snapshot from the leader, which may take minutes.
     public boolean isLoading() {
         return isLoading;
-    }
-
-    /// Whether the state can no longer follow the log, in which case Ratis is about to close.
-    public boolean isBroken() {
-        return broken;
     }
 
     /// @return how many commands took effect

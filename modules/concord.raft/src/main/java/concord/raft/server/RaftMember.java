@@ -48,7 +48,6 @@ public final class RaftMember {
     private static final int PAUSE_MILLIS = 10;
 
     private final RaftPeerId peerId;
-    private final LogMachine machine;
     private final RaftServer server;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -60,7 +59,6 @@ public final class RaftMember {
     public RaftMember(String node, Path directory, LogMachine machine, Transport transport)
             throws IOException {
         this.peerId = RaftPeerId.valueOf(node);
-        this.machine = machine;
         Files.createDirectories(directory);
         this.server =
                 RaftServer.newBuilder()
@@ -374,9 +372,6 @@ public final class RaftMember {
 
     /// Closes the server. No entries are applied after this returns.
     public void close() {
-        if (machine.isBroken()) {
-            awaitOwnEnd();
-        }
         try {
             server.close();
         } catch (IOException e) {
@@ -384,6 +379,7 @@ public final class RaftMember {
         }
         RaftServer.Division now = division;
         if (now != null) {
+            awaitOwnEnd(now);
             awaitVote(now);
         }
     }
@@ -404,14 +400,11 @@ public final class RaftMember {
         }
     }
 
-    /// Waits for Ratis to close itself, which it does from the apply thread after a snapshot fails
-    /// to load. Closing first would deadlock: the closer joins that thread, which waits for the
-    /// close and never checks again.
-    private void awaitOwnEnd() {
-        RaftServer.Division now = division;
+    /// Waits for a division that was closing itself after a failure, and may still have its files.
+    private static void awaitOwnEnd(RaftServer.Division closed) {
         try {
             for (int waited = 0; waited < OWN_END_MILLIS; waited += PAUSE_MILLIS) {
-                if (now == null || now.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
+                if (closed.getInfo().getLifeCycleState() != LifeCycle.State.CLOSING) {
                     return;
                 }
                 Thread.sleep(PAUSE_MILLIS);

@@ -3,8 +3,10 @@ package concord.raft.server;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,5 +31,28 @@ class LogCloseTest {
             assertTrue(evicting.join(Duration.ofSeconds(10)));
         }
         closing.join();
+    }
+
+    /// A leader closes its log when a write fails, though committed entries are still to be
+    /// applied.
+    @Test
+    void aMemberClosesIfTheApplyingThreadFailsMeanwhile(@TempDir Path directory) throws Exception {
+        ScriptedFollower member = new ScriptedFollower(directory);
+        member.append(1, null, ScriptedFollower.entry(1, 0), ScriptedFollower.entry(1, 1));
+        RaftLogBase log = (RaftLogBase) member.log();
+        Thread closing;
+        try (var _ = log.writeLock()) {
+            assertTrue(log.updateCommitIndex(1, 1, false));
+            closing = Thread.ofPlatform().daemon().start(() -> assertDoesNotThrow(member::close));
+            Await.until("the wait for the applying thread", LogCloseTest::isApplyingThreadAwaited);
+            log.close();
+        }
+        assertTrue(closing.join(Duration.ofSeconds(20)));
+    }
+
+    private static boolean isApplyingThreadAwaited() {
+        return Thread.getAllStackTraces().values().stream()
+                .map(Arrays::toString)
+                .anyMatch(it -> it.contains("Thread.join") && it.contains("stopAndJoin"));
     }
 }
