@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// A connection to another member. It opens on first use and can be replaced when it seems stuck:
 /// after a partition TCP retransmits at growing intervals, up to minutes, and the cluster must
 /// recover as soon as the network does.
+///
+/// Calls start and send under the monitor, and only on the current channel. gRPC can lose the end
+/// of a call that is used after its channel has shut down.
 public final class Connection {
 
     /// A connection is replaced only after this long without a message.
@@ -56,24 +59,20 @@ public final class Connection {
         this.loop = loop;
     }
 
-    private <I, O> ClientCall<I, O> newCall(MethodDescriptor<I, O> method, CallOptions options) {
-        ManagedChannel now;
-        boolean isClosed;
-        synchronized (this) {
-            if (channel == null) {
-                channel = opener.get();
-                heardNanos = System.nanoTime() + openingNanos;
-            }
-            now = channel;
-            isClosed = closed;
+    private synchronized ManagedChannel channel() {
+        if (channel == null) {
+            channel = opener.get();
+            heardNanos = System.nanoTime() + openingNanos;
         }
-        if (isClosed) {
-            now.shutdownNow();
-        }
+        return closed ? channel.shutdownNow() : channel;
+    }
+
+    private static <I, O> ClientCall<I, O> newCall(
+            ManagedChannel on, MethodDescriptor<I, O> method, CallOptions options) {
         // A call must not inherit the cancellation of a request that this thread is serving.
         Context outer = Context.ROOT.attach();
         try {
-            return now.newCall(method, options);
+            return on.newCall(method, options);
         } finally {
             Context.ROOT.detach(outer);
         }
@@ -82,11 +81,11 @@ public final class Connection {
     /// Makes a call with one reply, whose continuations may block.
     ///
     /// @return fails with the remote or transport error
-    public <I, O> CompletableFuture<O> call(
+    public synchronized <I, O> CompletableFuture<O> call(
             MethodDescriptor<I, O> method, I request, Duration limit) {
         CompletableFuture<O> reply = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(
-                newCall(method, CallOptions.DEFAULT.withDeadlineAfter(limit)),
+                newCall(channel(), method, CallOptions.DEFAULT.withDeadlineAfter(limit)),
                 request,
                 new StreamObserver<>() {
                     @Override
@@ -115,12 +114,14 @@ public final class Connection {
     /// @param ended called once, unless this side ends the stream first
     public <I, O> Stream<I> open(
             MethodDescriptor<I, O> method, Consumer<O> received, Consumer<Status> ended) {
-        OpenStream<I, O> stream =
-                new OpenStream<>(
-                        newCall(method, CallOptions.DEFAULT.withExecutor(loop)), received, ended);
-        stream.call.start(stream, new Metadata());
-        stream.call.request(Integer.MAX_VALUE);
-        return stream;
+        OpenStream<I, O> stream;
+        synchronized (this) {
+            stream = new OpenStream<>(channel(), method, received, ended);
+            if (!closed) {
+                return stream.start();
+            }
+        }
+        return stream.start(); // ends at once, and its listener may take other locks
     }
 
     private void failed(Status status) {
@@ -179,28 +180,44 @@ public final class Connection {
 
     private final class OpenStream<I, O> extends ClientCall.Listener<O> implements Stream<I> {
 
+        private final ManagedChannel on;
         private final ClientCall<I, O> call;
         private final Consumer<O> received;
         private final Consumer<Status> ended;
         private volatile boolean isOver;
 
-        OpenStream(ClientCall<I, O> call, Consumer<O> received, Consumer<Status> ended) {
-            this.call = call;
+        OpenStream(
+                ManagedChannel on,
+                MethodDescriptor<I, O> method,
+                Consumer<O> received,
+                Consumer<Status> ended) {
+            this.on = on;
+            this.call = newCall(on, method, CallOptions.DEFAULT.withExecutor(loop));
             this.received = received;
             this.ended = ended;
         }
 
+        Stream<I> start() {
+            call.start(this, new Metadata());
+            call.request(Integer.MAX_VALUE);
+            return this;
+        }
+
         @Override
-        public synchronized void send(I message) {
-            if (!isOver) {
-                call.sendMessage(message);
+        public void send(I message) {
+            synchronized (Connection.this) {
+                if (!isOver && !closed && on.equals(channel)) {
+                    call.sendMessage(message);
+                }
             }
         }
 
         @Override
-        public synchronized void close() {
-            isOver = true;
-            call.cancel("the stream is closed", null);
+        public void close() {
+            synchronized (Connection.this) {
+                isOver = true;
+                call.cancel("the stream is closed", null);
+            }
         }
 
         @Override

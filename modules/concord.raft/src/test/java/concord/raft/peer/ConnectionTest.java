@@ -1,6 +1,7 @@
 package concord.raft.peer;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,9 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
@@ -70,6 +78,32 @@ class ConnectionTest {
                 assertTrue(socket.getInputStream().read() >= 0);
             }
             assertTrue(wait.get(), "the stream has ended");
+        }
+    }
+
+    /// gRPC queues the steps of a call until the address is resolved and the loop takes them up. A
+    /// message behind the shutdown would throw there, and the end would never be reported.
+    @Test
+    void aStreamEndsIfItsConnectionClosesWhileItOpens() throws Exception {
+        Endpoint to = new Endpoint("127.0.0.1", FreePorts.find(1).getFirst());
+        ManagedChannel channel =
+                NettyChannelBuilder.forTarget(to.toString()).usePlaintext().build();
+        CompletableFuture<Status> ended = new CompletableFuture<>();
+        Semaphore gate = new Semaphore(0);
+        try (NetworkLoop loop = new NetworkLoop()) {
+            loop.execute(gate::acquireUninterruptibly);
+            Connection connection = new Connection(to, () -> channel, loop, Duration.ZERO);
+            Connection.Stream<byte[]> stream =
+                    connection.open(PeerCall.PROPOSE.method(), reply -> {}, ended::complete);
+            Await.until(
+                    "an attempt to connect",
+                    () -> channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE);
+
+            connection.close();
+            stream.send(new byte[1]);
+            gate.release();
+
+            assertFalse(ended.get(10, TimeUnit.SECONDS).isOk());
         }
     }
 

@@ -16,10 +16,15 @@ import java.util.logging.SimpleFormatter;
 /// Simulates one seed after another, with the members' logs in each timeline.
 public final class Simulation implements LongFunction<Outcome> {
 
+    /// Netty catches what a task of the network thread throws, and only logs it.
+    private static final String NETWORK_LOOP =
+            "org.apache.ratis.thirdparty.io.netty.util.concurrent.SingleThreadEventExecutor";
+
     /// The log manager holds loggers only weakly.
     private final Logger concord = Logger.getLogger("concord");
 
     private final Logger ratis = Logger.getLogger("org.apache.ratis.server");
+    private final Logger networkLoop = Logger.getLogger(NETWORK_LOOP);
 
     public Simulation() {
         boolean debugs = Boolean.getBoolean("simulation.debug");
@@ -27,6 +32,7 @@ public final class Simulation implements LongFunction<Outcome> {
         Logger.getLogger("").setLevel(Level.OFF);
         concord.setLevel(debugs ? Level.FINE : Level.INFO);
         ratis.setLevel(debugs ? Level.FINE : Level.OFF);
+        networkLoop.setLevel(Level.WARNING);
         Logger.getLogger("").addHandler(new ToTimeline());
     }
 
@@ -72,6 +78,9 @@ public final class Simulation implements LongFunction<Outcome> {
         @Override
         public void publish(LogRecord line) {
             Timeline timeline = Host.current().world.timeline;
+            if (NETWORK_LOOP.equals(line.getLoggerName()) && line.getThrown() != null) {
+                timeline.fail("a task of the network thread has thrown", line.getThrown());
+            }
             String text = formatter.formatMessage(line);
             timeline.note("  | " + text + (line.getThrown() == null ? "" : " " + line.getThrown()));
             STATES.forEach((part, state) -> {
