@@ -92,12 +92,7 @@ class MovedMembersTest {
             cluster.awaitLeader().store().put("key", Value.of(1));
             cluster.stop("n1");
             cluster.move("n1");
-            String outdated =
-                    "n1@%s,n2@%s,n3@%s"
-                            .formatted(
-                                    cluster.address("n1"),
-                                    cluster.address("n2"),
-                                    cluster.address("n3"));
+            Map<String, String> outdated = settingsOfNow(cluster, "n1");
             cluster.stop("n3");
             cluster.move("n3");
             Concord moved = cluster.restart("n3");
@@ -105,17 +100,45 @@ class MovedMembersTest {
             moved.store().put("key", Value.of(2));
             cluster.stop("n2");
 
-            String port = cluster.address("n1").split(":", -1)[1];
-            try (Newcomer away =
-                    Newcomer.of(
-                            cluster,
-                            "n1",
-                            directory,
-                            Map.of("raft.port", port, "cluster.members", outdated))) {
+            try (Newcomer away = Newcomer.of(cluster, "n1", directory, outdated)) {
                 Durable.await(() -> away.member().status().ready());
                 assertEquals(Value.of(2), away.member().store().get("key").orElseThrow().value());
             }
         }
+    }
+
+    /// Only the settings of the others have the place of `n1`, and its own have none of theirs.
+    @Test
+    void theLeaderFindsAMemberThatMissedAllMovesAndHasMovedToo() {
+        try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
+            cluster.awaitLeader();
+            cluster.ids().forEach(cluster::stop);
+            cluster.move("n1");
+            Map<String, String> outdated = settingsOfNow(cluster, "n1");
+            cluster.move("n2");
+            cluster.move("n3");
+            cluster.restart("n2");
+            Concord moved = cluster.restart("n3");
+            for (String id : List.of("n2", "n3")) {
+                Durable.await(() -> cluster.address(id).equals(addresses(moved).get(id)));
+            }
+            moved.store().put("key", Value.of(2));
+
+            try (Newcomer away = Newcomer.of(cluster, "n1", directory, outdated)) {
+                Durable.await(() -> away.member().status().ready());
+                assertEquals(Value.of(2), away.member().store().get("key").orElseThrow().value());
+            }
+        }
+    }
+
+    private static Map<String, String> settingsOfNow(TestCluster cluster, String id) {
+        return Map.of(
+                "raft.port",
+                cluster.address(id).split(":", -1)[1],
+                "cluster.members",
+                cluster.ids().stream()
+                        .map(it -> it + "@" + cluster.address(it))
+                        .collect(Collectors.joining(",")));
     }
 
     /// The route appears after the five seconds in which a member waits for a leader.

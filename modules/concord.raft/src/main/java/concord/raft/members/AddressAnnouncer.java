@@ -27,7 +27,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 /// The configuration in the log holds each member's address. A member started at a different
 /// address announces it to all members that it finds through the configuration and discovery. They
 /// verify the address and use it from then on, so a leader can be elected even if all members have
-/// moved. The leader's [Planner] then updates the configuration.
+/// moved. The leader's [Planner] then updates the configuration. While a member is silent, the
+/// leader also tells the other discovered addresses, since that member may have missed every move.
 ///
 /// A copied data directory looks like a move. So no member moves while another process answers
 /// under its name at the known address, and the second process stops.
@@ -65,11 +66,12 @@ public final class AddressAnnouncer {
     /// Where the leader reaches another process of this member; empty if it does not.
     private volatile String runningAt = "";
 
-    /// Where another member reaches the leader, which may have moved too.
+    /// Where the leader may be, according to another member.
     private volatile Optional<Endpoint> leader = Optional.empty();
 
     private long lastTick;
     private long lastFine;
+    private long lastSearch;
 
     /// @param setting the setting that determines this member's address
     public AddressAnnouncer(
@@ -81,6 +83,7 @@ public final class AddressAnnouncer {
         this.discovery = discovery;
         this.lastTick = view.timing.nanos() - PROBE_INTERVAL_NANOS;
         this.lastFine = lastTick;
+        this.lastSearch = lastTick;
     }
 
     /// Looks for another process of this member, before this one takes part in Raft. A sole voter
@@ -126,10 +129,38 @@ public final class AddressAnnouncer {
         if ((health.hasLeader() && isKnown()) || own().isEmpty()) {
             result = Result.FINE;
             lastFine = now;
+            if (view.isLeading() && now - lastSearch > SEARCH_AFTER_NANOS) {
+                lastSearch = now;
+                searchForSilentMembers();
+            }
         } else {
             boolean searches = now - lastFine > SEARCH_AFTER_NANOS && view.members().votes();
             announcing.start(() -> setResult(announce(searches)));
         }
+    }
+
+    /// A member that gets this announcement replies with its own.
+    private void searchForSilentMembers() {
+        List<Endpoint> answering =
+                view.others().stream()
+                        .filter(it -> health.unreachable(it.id()).isEmpty())
+                        .map(Peer::address)
+                        .toList();
+        if (answering.size() < view.others().size()) {
+            announcing.start(() -> {
+                Set<Endpoint> places = new LinkedHashSet<>(discovery.endpoints());
+                answering.forEach(places::remove);
+                var unused = send(places);
+            });
+        }
+    }
+
+    private List<CompletableFuture<Reply>> send(Set<Endpoint> places) {
+        Message move = new Message.Move(self.address());
+        return places.stream()
+                .filter(it -> !it.equals(self.address()))
+                .map(it -> move.send(view.links, it, ANSWER_LIMIT))
+                .toList();
     }
 
     private void setResult(Result next) {
@@ -188,11 +219,8 @@ public final class AddressAnnouncer {
                 new LinkedHashSet<>(isNew || searches ? discovery.endpoints() : Set.of());
         others.forEach(peer -> places.add(peer.address()));
         leader.ifPresent(places::add);
-        places.remove(self.address());
-        Message move = new Message.Move(self.address());
-        List<CompletableFuture<Reply>> calls =
-                places.stream().map(it -> move.send(view.links, it, ANSWER_LIMIT)).toList();
-        List<Result> results = calls.stream().flatMap(call -> result(call).stream()).toList();
+        List<Result> results =
+                send(places).stream().flatMap(call -> result(call).stream()).toList();
         if (!view.isLeading()) {
             return results.stream()
                     .filter(Result::isFinal)
@@ -259,6 +287,9 @@ public final class AddressAnnouncer {
         Optional<Endpoint> twin = otherProcess(moved, there);
         if (twin.isEmpty()) {
             view.addresses.told(moved);
+            if (view.otherVoters().stream().noneMatch(it -> it.id().equals(moved.id()))) {
+                leader = Optional.of(moved.address()); // it may have got its vote meanwhile
+            }
         }
         return reply(twin.map(at -> moved.id() + " is already running at " + at).orElse(""), twin);
     }
