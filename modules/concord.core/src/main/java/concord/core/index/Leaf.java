@@ -11,6 +11,8 @@ final class Leaf<T extends Ordered> extends Node {
     /// The heads of a slice are recomputed once they share this many leading bits.
     private static final int WORN_BITS = Integer.SIZE;
 
+    private static final Leaf<?> EMPTY = new Leaf<>(new byte[0], new long[0], new Object[0]);
+
     private final Object[] elements;
 
     private Leaf(byte[] prefix, long[] heads, Object[] elements) {
@@ -18,8 +20,9 @@ final class Leaf<T extends Ordered> extends Node {
         this.elements = elements;
     }
 
+    @SuppressWarnings("unchecked") // it has no elements
     static <T extends Ordered> Leaf<T> empty() {
-        return new Leaf<>(new byte[0], new long[0], new Object[0]);
+        return (Leaf<T>) EMPTY;
     }
 
     /// A leaf of one or more elements that are in order.

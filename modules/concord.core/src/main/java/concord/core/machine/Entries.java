@@ -36,8 +36,7 @@ final class Entries {
 
     /// All chains from a key on, in order; on any thread.
     Iterator<Chain> ascending(@Nullable Key fromInclusive) {
-        byte[] from = fromInclusive == null ? null : StoredKey.of(fromInclusive).array();
-        return order.ascending(from, null);
+        return order.ascending(bytes(Optional.ofNullable(fromInclusive)), null);
     }
 
     /// The chains of a range after its cursor, in its direction; on any thread.

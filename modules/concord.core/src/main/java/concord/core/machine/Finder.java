@@ -110,7 +110,7 @@ final class Finder {
                 Chain chain = alive.next();
                 Version version = Objects.requireNonNull(version(chain));
                 Value value = Objects.requireNonNull(version.value);
-                return version.entry(chain.key(), keysOnly ? Scan.NO_VALUE : value);
+                return version.entry(chain.key(), keysOnly ? StoredValue.NULL : value);
             }
         };
     }

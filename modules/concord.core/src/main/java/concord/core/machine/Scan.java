@@ -5,7 +5,6 @@ import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Page;
 import concord.core.Range;
-import concord.core.Value;
 import concord.core.value.StoredValue;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Iterates over a key range at a given revision and log time.
 final class Scan {
-
-    /// The placeholder value in keys-only results.
-    static final Value NO_VALUE = StoredValue.NULL;
 
     private final Range range;
     private final long revision;
@@ -38,7 +34,8 @@ final class Scan {
             Chain chain = chains.next();
             Version version = chain.aliveAt(revision, time);
             if (version != null && version.value != null) {
-                return version.entry(chain.key(), range.keysOnly() ? NO_VALUE : version.value);
+                return version.entry(
+                        chain.key(), range.keysOnly() ? StoredValue.NULL : version.value);
             }
         }
         return null;
