@@ -35,10 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// appender only does what may block: it reads old entries from disk, and sends snapshots.
 ///
 /// Entries and commit notices use the bulk connection, and heartbeats the other one, so a large
-/// entry on a slow link causes no election. A follower whose callers wait for a commit is notified
-/// at once, and of the next few too, since a waiter for a lock waits for another's write. So are
-/// the others, except in a stream of entries: the next one then carries the commit, or a notice 10
-/// ms after the follower's last acknowledgement.
+/// entry on a slow link causes no election. [CommitNotices] decides when a notice is due.
 ///
 /// A learner gets only committed entries, and so needs no notices. Unless its callers wait, it gets
 /// them at most every 20 ms, which bounds the leader's work for many learners.
@@ -46,8 +43,6 @@ final class Appender extends LogAppenderBase {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
 
-    private static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final int AWAITED_AFTER_OWN = 8;
     private static final long LEARNER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /// Longer than the members of a cluster need to stop one after another.
@@ -68,6 +63,7 @@ final class Appender extends LogAppenderBase {
 
     // Confined to the loop.
     private final InFlightAppends inFlight = new InFlightAppends();
+    private final CommitNotices notices = new CommitNotices(System.nanoTime());
     private @Nullable Endpoint address;
     private Connection.@Nullable Stream<AppendEntriesRequestProto> entries;
     private Connection.@Nullable Stream<AppendEntriesRequestProto> heartbeats;
@@ -86,20 +82,8 @@ final class Appender extends LogAppenderBase {
     private boolean hasWarned;
     private long heardNanos = System.nanoTime();
 
-    /// The commit index in the last notice, and in the last request of any kind.
-    private long noticed = -1;
-
-    private long told = -1;
-
     /// When entries were last sent.
     private long sentNanos = System.nanoTime();
-
-    /// When entries were last sent or acknowledged. A pause is counted from here, so that a slow
-    /// round does not end a stream.
-    private long busyNanos = sentNanos;
-
-    /// Whether the last entries were sent after no more than a short pause.
-    private boolean isStream;
 
     private boolean isAdvanceScheduled;
 
@@ -178,12 +162,12 @@ final class Appender extends LogAppenderBase {
                 advanceLearner();
                 return;
             }
-            boolean isUrgent = noticed < awaited.get() + AWAITED_AFTER_OWN;
+            boolean isUrgent = notices.isUrgent(awaited.get());
             if (isUrgent) {
-                sendNotice(); // entries carry the commit too, but it counts after their fsync
+                sendNotice();
             }
             sendEntries(getRaftLog().getNextIndex() - 1);
-            if (!isUrgent && told < known()) {
+            if (!isUrgent && !notices.isTold(known())) {
                 noticeSoon();
             }
         } catch (IOException | RuntimeException e) {
@@ -273,13 +257,10 @@ final class Appender extends LogAppenderBase {
         AppendEntriesRequestProto request =
                 request(excerpt.entries(), excerpt.previous(), callId++);
         entries().send(request);
-        long now = System.nanoTime();
-        isStream = now - busyNanos < STREAM_NANOS;
-        sentNanos = now;
-        busyNanos = now;
-        inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), now);
+        sentNanos = System.nanoTime();
+        notices.entriesSent(request.getLeaderCommit(), sentNanos);
+        inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), sentNanos);
         getFollower().increaseNextIndex(excerpt.last() + 1);
-        told = Math.max(told, request.getLeaderCommit());
     }
 
     /// Ratis fills in the term, and throws if this member has left it. Entries that were read
@@ -303,17 +284,15 @@ final class Appender extends LogAppenderBase {
 
     private void sendNotice() {
         long index = known();
-        TermIndex previous = index > noticed ? getPrevious(index + 1) : null;
+        TermIndex previous = notices.notice(index) ? getPrevious(index + 1) : null;
         if (previous != null) {
             entries().send(request(List.of(), previous, AppendReceiver.NOTICE));
         }
-        noticed = Math.max(noticed, index);
-        told = Math.max(told, index);
     }
 
     private void noticeSoon() {
-        long left = STREAM_NANOS - (System.nanoTime() - busyNanos);
-        if (!isStream || left <= 0) {
+        long left = notices.delayNanos(System.nanoTime());
+        if (left == 0) {
             sendNotice();
         } else {
             advanceAfter(left);
@@ -423,7 +402,7 @@ final class Appender extends LogAppenderBase {
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.getMatchIndex(), reply.getFollowerCommit());
                 if (follower.updateMatchIndex(match) && !isLearner()) {
-                    busyNanos = heardNanos;
+                    notices.entriesAcknowledged(heardNanos);
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (!isActive && match >= begunAt) {
@@ -455,8 +434,7 @@ final class Appender extends LogAppenderBase {
         closeEntries();
         rewind(inFlight.clear().orElse(getFollower().getNextIndex()));
         isProbing = true;
-        noticed = -1;
-        told = -1;
+        notices.lost();
     }
 
     private Connection.Stream<AppendEntriesRequestProto> entries() {
