@@ -175,10 +175,11 @@ public final class LogMachine extends BaseStateMachine
             if (at == null) {
                 throw new IOException("the snapshot file is missing");
             }
-            getLifeCycle().startAndTransition(() -> {});
-            isLoading = false;
             listener.onReplaced(at.getIndex());
             deleteReceived();
+            // Last, because Ratis forgets a snapshot that is installed before this returns.
+            getLifeCycle().startAndTransition(() -> {});
+            isLoading = false;
         } catch (IOException | RuntimeException e) {
             listener.onFailed(
                     "the leader's snapshot could not be loaded ("

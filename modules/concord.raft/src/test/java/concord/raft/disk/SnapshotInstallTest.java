@@ -42,6 +42,7 @@ class SnapshotInstallTest {
     @TempDir Path group;
 
     private Runnable duringLoad = () -> {};
+    private Runnable afterLoad = () -> {};
     private Image image = stub(Image.class, Map.of());
     private RaftStorage storage;
     private Snapshots snapshots;
@@ -60,7 +61,7 @@ class SnapshotInstallTest {
                 new LogMachine(
                         machine,
                         snapshots,
-                        stub(LogListener.class, Map.of()),
+                        stub(LogListener.class, Map.of("onReplaced", this::replaced)),
                         new LogClock(Surroundings.REAL),
                         new TraceSteps("n1", nobody),
                         new SkippedEntries(Settings.defaults()));
@@ -90,6 +91,7 @@ class SnapshotInstallTest {
         moveIn(20);
         assertThrows(IllegalStateException.class, follower::pause);
         duringLoad = () -> assertThrows(IllegalStateException.class, follower::pause);
+        afterLoad = duringLoad;
         follower.reinitialize();
         assertEquals(20, follower.getLastAppliedTermIndex().getIndex());
 
@@ -166,6 +168,11 @@ class SnapshotInstallTest {
     private Position load() {
         duringLoad.run();
         return Position.START;
+    }
+
+    private boolean replaced() {
+        afterLoad.run();
+        return true;
     }
 
     /// Answers the named methods, and does nothing in the others.
