@@ -63,16 +63,7 @@ class MovedMembersTest {
             cluster.stop("n2");
             cluster.move("n2");
             cluster.restart("n2");
-            Await.until(
-                    "the end of the move",
-                    () -> {
-                        try {
-                            cluster.awaitLeader().cluster().transfer("n2");
-                            return true;
-                        } catch (ConcordException.ConditionFailed inProgress) {
-                            return false;
-                        }
-                    });
+            whenNoOtherChangeRuns(() -> cluster.awaitLeader().cluster().transfer("n2"));
 
             try (Newcomer moved =
                     Newcomer.of(
@@ -129,6 +120,43 @@ class MovedMembersTest {
                 assertEquals(Value.of(2), away.member().store().get("key").orElseThrow().value());
             }
         }
+    }
+
+    @Test
+    void aLeaderThatJoinedMeanwhileFindsSuchAMember() {
+        try (TestCluster cluster = TestCluster.of(3).electionTimeout(SHORT).start(directory)) {
+            cluster.awaitLeader();
+            cluster.stop("n1");
+            cluster.move("n1");
+            Map<String, String> outdated = settingsOfNow(cluster, "n1");
+            cluster.stop("n2");
+            cluster.move("n2");
+            Concord moved = cluster.restart("n2");
+            try (Newcomer n4 = Newcomer.of(cluster, "n4", directory, Map.of())) {
+                whenNoOtherChangeRuns(() -> moved.cluster().replace("n3", "n4", n4.address()));
+                n4.member().store().put("key", Value.of(2));
+                cluster.stop("n3");
+                whenNoOtherChangeRuns(() -> moved.cluster().transfer("n4"));
+
+                try (Newcomer away = Newcomer.of(cluster, "n1", directory, outdated)) {
+                    Durable.await(() -> away.member().status().ready());
+                    assertTrue(away.member().store().get("key").isPresent());
+                }
+            }
+        }
+    }
+
+    private static void whenNoOtherChangeRuns(Runnable change) {
+        Await.until(
+                "the end of the move",
+                () -> {
+                    try {
+                        change.run();
+                        return true;
+                    } catch (ConcordException.ConditionFailed inProgress) {
+                        return false;
+                    }
+                });
     }
 
     private static Map<String, String> settingsOfNow(TestCluster cluster, String id) {

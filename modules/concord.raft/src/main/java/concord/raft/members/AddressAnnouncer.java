@@ -66,8 +66,11 @@ public final class AddressAnnouncer {
     /// Where the leader reaches another process of this member; empty if it does not.
     private volatile String runningAt = "";
 
-    /// Where the leader may be, according to another member.
+    /// Where another member reaches the leader, which may have moved too.
     private volatile Optional<Endpoint> leader = Optional.empty();
+
+    /// The last announcement of a member that has no vote here. It may have become the leader.
+    private volatile Optional<Endpoint> stranger = Optional.empty();
 
     private long lastTick;
     private long lastFine;
@@ -219,6 +222,7 @@ public final class AddressAnnouncer {
                 new LinkedHashSet<>(isNew || searches ? discovery.endpoints() : Set.of());
         others.forEach(peer -> places.add(peer.address()));
         leader.ifPresent(places::add);
+        stranger.ifPresent(places::add);
         List<Result> results =
                 send(places).stream().flatMap(call -> result(call).stream()).toList();
         if (!view.isLeading()) {
@@ -288,7 +292,7 @@ public final class AddressAnnouncer {
         if (twin.isEmpty()) {
             view.addresses.told(moved);
             if (view.otherVoters().stream().noneMatch(it -> it.id().equals(moved.id()))) {
-                leader = Optional.of(moved.address()); // it may have got its vote meanwhile
+                stranger = Optional.of(moved.address());
             }
         }
         return reply(twin.map(at -> moved.id() + " is already running at " + at).orElse(""), twin);
