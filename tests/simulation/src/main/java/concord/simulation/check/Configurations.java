@@ -105,6 +105,19 @@ public final class Configurations {
         return Stream.concat(Stream.ofNullable(committed), proposed.values().stream());
     }
 
+    /// The voters of all configurations that may come into force.
+    public List<String> possibleVoters() {
+        return possible().flatMap(it -> Membership.names(it.getAllPeers()).stream()).toList();
+    }
+
+    /// Whether a member votes in a committed configuration that no other is about to follow.
+    public boolean isSteadyVoter(String id) {
+        return proposed.isEmpty()
+                && committed != null
+                && !isJoint(committed)
+                && possibleVoters().contains(id);
+    }
+
     /// Whether some members are a majority, whichever configuration comes into force.
     public boolean isMajority(Predicate<String> counts) {
         return possible().allMatch(it -> hasMajority(it, counts));

@@ -34,8 +34,8 @@ public final class RaftInvariants {
     /// The disks that each member has had, the present one last.
     private final Map<String, SequencedSet<Disk>> disks = new HashMap<>();
 
-    /// The commit index when a member last began with an empty disk.
-    private final Map<String, Long> rebuiltAt = new HashMap<>();
+    /// The commit index when a member began with an empty disk, after it had had another.
+    private final Map<Disk, Long> rebuiltAt = new HashMap<>();
 
     private final Map<Long, String> leaders = new HashMap<>();
     private final Map<Long, LogEntryProto> applied = new HashMap<>();
@@ -47,11 +47,17 @@ public final class RaftInvariants {
         this.timeline = timeline;
     }
 
-    public void starts(RaftServer.Division server, Disk disk) {
-        String id = server.getId().toString();
-        Set<Disk> own = disks.computeIfAbsent(id, _ -> new LinkedHashSet<>());
-        if (own.add(disk) && own.size() > 1 && lastCommit != null) {
-            rebuiltAt.put(id, lastCommit.entry.getIndex());
+    /// The index of the last committed entry, or -1.
+    public long committedIndex() {
+        return lastCommit == null ? -1 : lastCommit.entry.getIndex();
+    }
+
+    /// @param wasEmpty whether the member has got this disk without data
+    public void starts(RaftServer.Division server, Disk disk, boolean wasEmpty) {
+        Set<Disk> own =
+                disks.computeIfAbsent(server.getId().toString(), _ -> new LinkedHashSet<>());
+        if (own.add(disk) && own.size() > 1 && lastCommit != null && wasEmpty) {
+            rebuiltAt.put(disk, committedIndex());
         }
     }
 
@@ -65,7 +71,7 @@ public final class RaftInvariants {
         }
     }
 
-    public void stands(RaftServer.Division server) {
+    public void stands(RaftServer.Division server, Disk disk) {
         RaftConfiguration members = server.getRaftConf();
         if (members.getPeer(server.getId()) == null) {
             timeline.fail(
@@ -73,8 +79,7 @@ public final class RaftInvariants {
                             + " stands for election without a vote, in "
                             + Configurations.describe(members));
         }
-        if (members.getLogEntryIndex()
-                <= rebuiltAt.getOrDefault(server.getId().toString(), Long.MIN_VALUE)) {
+        if (members.getLogEntryIndex() <= rebuiltAt.getOrDefault(disk, Long.MIN_VALUE)) {
             timeline.fail(
                     server.getId()
                             + " stands for election as its predecessor, in "

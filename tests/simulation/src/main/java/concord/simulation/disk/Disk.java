@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,49 @@ public final class Disk {
         }
         node.content = content.clone();
         node.synced = content.clone();
+    }
+
+    /// A copy of what a read returns now.
+    public Disk copy() {
+        Disk copy = new Disk(syncNanos);
+        copy.root.copy(root);
+        return copy;
+    }
+
+    /// Replaces all files by those of a copy.
+    public void restore(Disk copy) {
+        uncommitted.clear();
+        root.children.clear();
+        root.copy(copy.root);
+    }
+
+    /// Makes everything durable.
+    public void flush() {
+        root.copy(root);
+        uncommitted.clear();
+    }
+
+    /// All files at or below a path.
+    public List<Path> files(Path path) {
+        Inode node = Objects.requireNonNull(find(path));
+        return node.isDirectory()
+                ? node.children.keySet().stream()
+                        .flatMap(it -> files(path.resolve(it)).stream())
+                        .toList()
+                : List.of(path);
+    }
+
+    public byte[] read(Path file) {
+        return Objects.requireNonNull(find(file)).content.clone();
+    }
+
+    /// Deletes a file for good. It still counts as synced, as on a disk that is lost later.
+    public void unlink(Path file) {
+        Inode directory = Objects.requireNonNull(find(file.resolve("..")));
+        root.children.put(
+                "unlinked-" + root.children.size(),
+                Objects.requireNonNull(
+                        directory.children.remove(String.valueOf(file.getFileName()))));
     }
 
     public boolean has(Path path) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /// A file or a directory.
 final class Inode implements BasicFileAttributes {
 
-    private static final int SECTOR_BYTES = 512;
+    static final int SECTOR_BYTES = 512;
 
     final SortedMap<String, Inode> children = new TreeMap<>();
     private final boolean isDirectory;
@@ -45,6 +45,14 @@ final class Inode implements BasicFileAttributes {
             synced = left;
             content = left.clone();
         }
+    }
+
+    /// Takes on what another has now, durably.
+    void copy(Inode other) {
+        content = other.content.clone();
+        synced = other.content.clone();
+        other.children.forEach((name, child) ->
+                children.computeIfAbsent(name, _ -> new Inode(child.isDirectory)).copy(child));
     }
 
     boolean hasSynced(byte[] bytes) {

@@ -146,6 +146,7 @@ final class ProgramRules {
     private void probes() {
         String hooks = "world/Probes.";
         weaver.before(SERVER + "RaftServerImpl.start", hooks + "starts");
+        weaver.after(SERVER + "RaftServerImpl.start", hooks + "started");
         weaver.before(SERVER + "RaftServerImpl.changeToCandidate", hooks + "stands");
         weaver.before(SERVER + "RoleInfo.updateLeaderState", hooks + "leads");
         weaver.before(SERVER + "RaftServerImpl.applyLogToStateMachine", hooks + "applies");

@@ -64,7 +64,7 @@ final class Disaster {
     /// Strikes once, if there is a backup. No instance may be started until it returns.
     void strike() {
         Host last = survivor;
-        if (last == null || hasStruck) {
+        if (last == null || hasStruck || world.nemesis.rests()) {
             return;
         }
         hasStruck = true;
@@ -75,11 +75,14 @@ final class Disaster {
         world.nemesis.suspend(() -> {
             if (!(world.hosts.contains(last)
                     && last.hasOpened
+                    && !last.wasTouched
+                    && last.wrong == null
                     && world.dice.oneIn(2)
                     && recover(last))) {
                 restore();
             }
         });
+        world.wrongDisks.forget();
     }
 
     private boolean recover(Host last) {

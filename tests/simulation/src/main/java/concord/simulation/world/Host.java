@@ -43,6 +43,15 @@ final class Host {
 
     @Nullable Instance instance;
 
+    /// Null while its disk is what its member left.
+    @Nullable WrongDisk wrong;
+
+    /// Whether its disk has ever been wrong, so that its member may be refused at any time.
+    boolean wasTouched;
+
+    /// The disk that an earlier member of its name had.
+    @Nullable Disk predecessor;
+
     Host(World world, String name) {
         this.world = world;
         this.name = name;
@@ -76,9 +85,18 @@ final class Host {
     }
 
     boolean hasDataOf(String member) {
-        return isFounder
-                ? member.equals(name) || member.startsWith(name + ".")
-                : member.equals(id) && hasJoined();
+        return wrong == null
+                && (isFounder
+                        ? member.equals(name) || member.startsWith(name + ".")
+                        : member.equals(id) && hasJoined());
+    }
+
+    boolean isReady() {
+        return running()
+                        .flatMap(Instance::server)
+                        .filter(it -> it.getInfo().getLeaderId() != null)
+                        .isPresent()
+                && running().flatMap(Instance::member).isPresent();
     }
 
     boolean isMember() {
@@ -126,6 +144,9 @@ final class Host {
     /// Starts an instance if one is due.
     void supervise() {
         if (instance == null && !isBroken && World.now() >= downUntil) {
+            if (wrong instanceof WrongDisk.Wiped) {
+                replaceDisk();
+            }
             instance = new Instance(this);
             instance.start();
         }
@@ -140,10 +161,32 @@ final class Host {
         disk.losePower(world.dice.random());
     }
 
+    void move() {
+        port = world.newPort();
+        hasMoved = true;
+        world.timeline.note(name + " moves to " + address());
+    }
+
     void replaceDisk() {
+        if (wrong == null && hasOpened && world.kind != World.Kind.AUTOPILOT) {
+            predecessor = disk;
+        }
+        replaceDisk(new Disk(world.syncNanos), "an empty disk");
+        wasTouched = false;
+    }
+
+    void replaceDisk(Disk next, String what) {
         kill();
-        world.timeline.note(name + " gets an empty disk");
-        disk = new Disk(world.syncNanos);
+        world.timeline.note(name + " gets " + what);
+        disk = next;
+        predecessor = next.equals(predecessor) ? null : predecessor;
+        wasTouched = true;
+        beginAnew();
+    }
+
+    /// Records that its member has no data.
+    void beginAnew() {
+        wrong = null;
         id = name;
         isFounder = false;
         hasOpened = false;

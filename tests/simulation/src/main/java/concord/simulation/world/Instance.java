@@ -6,6 +6,7 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
+import concord.simulation.disk.Disk;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
 import java.util.List;
@@ -16,13 +17,14 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /// One run of an application that embeds a member. It exits when the member stops.
 final class Instance implements Observer {
 
     final SimulatedProcess process;
-    private final Host host;
+    final Host host;
     private final World world;
     private final int refusedWritesBefore;
     private final CompletableFuture<Runnable> stop = new CompletableFuture<>();
@@ -40,6 +42,12 @@ final class Instance implements Observer {
     /// The member, from when it is open until it is told to stop.
     Optional<Concord> member() {
         return stop.isDone() ? Optional.empty() : Optional.ofNullable(member);
+    }
+
+    /// Its Ratis server, while that runs.
+    Optional<RaftServer.Division> server() {
+        return Optional.ofNullable(raft)
+                .filter(it -> it.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING);
     }
 
     boolean leads() {
@@ -108,6 +116,9 @@ final class Instance implements Observer {
             member = opened;
             Thread.interrupted(); // the stop came too late for the opening
             world.timeline.note("is open");
+            if (host.wrong instanceof WrongDisk.Damaged) {
+                host.wrong = null;
+            }
             new Clients(world, this, opened).start();
             stop.join();
         } catch (ConcordException e) {
@@ -153,8 +164,8 @@ final class Instance implements Observer {
         }
     }
 
-    /// Only a full disk, a wrong clock at a restore, its removal, the loss of its disk, or a new
-    /// address that the leader cannot reach may stop a member.
+    /// Only a full, lost or wrong disk, a wrong clock at a restore, its removal, or a new address
+    /// that the leader cannot reach may stop a member.
     private void failed(String reason, Throwable cause) {
         world.timeline.note("stops: " + reason);
         host.downUntil = World.now() + 1_000 * World.MILLI;
@@ -163,6 +174,10 @@ final class Instance implements Observer {
             host.wallOffsetMillis = Nemesis.JUMP_MILLIS; // no backup is dated later
         } else if (host.disk.refusedWrites() > refusedWritesBefore) {
             world.timeline.reach(RareState.STOPPED_BY_FULL_DISK);
+        } else if (host.wrong instanceof WrongDisk.Wiped) {
+            world.timeline.reach(RareState.STOPPED_WITHOUT_FILES);
+        } else if (host.wasTouched && reason.contains("ove data.dir aside")) {
+            stop.complete(this::refused);
         } else if (reason.contains("was removed from cluster")) {
             stop.complete(() -> {
                 if (!host.isMember() && world.canSpare(host)) {
@@ -174,5 +189,22 @@ final class Instance implements Observer {
             world.timeline.fail(host + " has stopped: " + reason, cause);
         }
         stop.complete(() -> {});
+    }
+
+    /// The operator finds the intact disk, or else follows the manual.
+    private void refused() {
+        if (host.wrong instanceof WrongDisk.Damaged damaged) {
+            world.timeline.reach(RareState.DAMAGE_REFUSED);
+            if (damaged.intact() instanceof Disk intact) {
+                host.disk.restore(intact);
+                host.wrong = null;
+                return;
+            }
+        }
+        if (world.kind != World.Kind.AUTOPILOT) {
+            host.replaceDisk();
+        } else if (!(host.wrong instanceof WrongDisk.Copy)) {
+            host.wrong = new WrongDisk.Predecessor(Long.MAX_VALUE);
+        }
     }
 }

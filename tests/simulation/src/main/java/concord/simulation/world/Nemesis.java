@@ -14,6 +14,10 @@ final class Nemesis {
         BLACKOUT,
         BREAKDOWN,
         LOST_DISK,
+        COPIED_DISK,
+        OLD_DISK,
+        DAMAGED_FILE,
+        DELETED_FILES,
         PAUSE,
         ISOLATION,
         PARTITION,
@@ -48,6 +52,8 @@ final class Nemesis {
     private final int longestStallMillis;
 
     private boolean isSuspended;
+    private long restsUntil;
+    private long lastFaultEnd;
 
     Nemesis(World world, Dice dice) {
         this.world = world;
@@ -106,11 +112,39 @@ final class Nemesis {
         if (((preemptionSalt ^ site) * 0x9E3779B97F4A7C15L) >>> 60 == 0
                 && World.now() < World.FAULTS_END
                 && dice.oneIn(4)) {
-            Scheduler.get()
-                    .stall(
-                            dice.oneIn(100) && !isInProbe()
-                                    ? dice.below(longestStallMillis) * World.MILLI
-                                    : 0);
+            Scheduler.get().stall(dice.oneIn(100) && !rests() && !isInProbe() ? longStall() : 0);
+        }
+    }
+
+    private long longStall() {
+        long nanos = dice.below(longestStallMillis) * World.MILLI;
+        if (nanos > 100 * World.MILLI) {
+            disturbs(World.now() + nanos);
+        }
+        return nanos;
+    }
+
+    /// Begins no fault for a while, and keeps the operator from commands.
+    void rest(int millis) {
+        restsUntil = Math.max(restsUntil, World.now() + millis * World.MILLI);
+    }
+
+    boolean rests() {
+        return World.now() < restsUntil;
+    }
+
+    void disturbs(long until) {
+        lastFaultEnd = Math.max(lastFaultEnd, until);
+    }
+
+    /// Whether the last fault has ended, and the members have had time to reconnect.
+    boolean isCalm() {
+        return World.now() > lastFaultEnd + 1_000 * World.MILLI;
+    }
+
+    void putBackOldDisk() {
+        if (!isSuspended && !rests() && World.now() < World.FAULTS_END) {
+            world.wrongDisks.putBack();
         }
     }
 
@@ -129,14 +163,18 @@ final class Nemesis {
     }
 
     private void inject(Host host) {
-        if (isSuspended) {
+        if (isSuspended || rests()) {
             return;
         }
         Fault fault = dice.oneOf(faults);
         Host other = dice.oneOf(world.hosts);
         long millis =
-                dice.below(dice.oneOf(300, 2_000, 5_000, 9_000))
-                        + (fault == Fault.HANGING_DISK ? 3_000L : 0);
+                switch (fault) {
+                    case COPIED_DISK, OLD_DISK, DAMAGED_FILE, DELETED_FILES -> 0;
+                    default ->
+                            dice.below(dice.oneOf(300, 2_000, 5_000, 9_000))
+                                    + (fault == Fault.HANGING_DISK ? 3_000L : 0);
+                };
         long until =
                 Math.min(
                         World.now() + millis * World.MILLI, World.FAULTS_END + 1_000 * World.MILLI);
@@ -156,6 +194,16 @@ final class Nemesis {
                     down(host, until).replaceDisk();
                 }
             }
+            case COPIED_DISK -> {
+                world.wrongDisks.copy(host);
+                Thread.startVirtualThread(() -> {
+                    World.sleep(dice.oneOf(1_000, 5_100, 6_000, 9_000));
+                    putBackOldDisk();
+                });
+            }
+            case OLD_DISK -> world.wrongDisks.putBack();
+            case DAMAGED_FILE -> world.wrongDisks.damage(host);
+            case DELETED_FILES -> world.wrongDisks.wipe(host);
             case PAUSE -> host.running().ifPresent(it -> it.process.pauseUntil(until));
             case ISOLATION -> partition(List.of(host), until);
             case PARTITION ->
@@ -180,6 +228,9 @@ final class Nemesis {
                 host.wallOffsetMillis = dice.random().nextLong(-JUMP_MILLIS, JUMP_MILLIS);
                 host.running().ifPresent(it -> it.process.setWallOffset(host.wallOffsetMillis));
             }
+        }
+        if (millis > 0) {
+            disturbs(until);
         }
     }
 

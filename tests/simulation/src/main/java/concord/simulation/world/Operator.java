@@ -37,7 +37,7 @@ final class Operator {
         for (World.sleep(dice.below(gapMillis));
                 World.now() < World.FAULTS_END;
                 World.sleep(dice.below(gapMillis))) {
-            if (world.hasFormed() || world.kind == World.Kind.SEATS) {
+            if ((world.hasFormed() || world.kind == World.Kind.SEATS) && !world.nemesis.rests()) {
                 boolean isAlone = world.era.configurations().members().size() < 2;
                 act(
                         isAlone && !dice.oneIn(4) ? Action.ADD : dice.oneOf(actions),
@@ -63,9 +63,7 @@ final class Operator {
                             host,
                             () -> {
                                 if (host.knowsItself) {
-                                    host.port = world.newPort();
-                                    host.hasMoved = true;
-                                    world.timeline.note("moves to " + host.address());
+                                    host.move();
                                 }
                             });
             case TRANSFER -> {
@@ -142,6 +140,10 @@ final class Operator {
         World.sleep(dice.oneOf(300, 1_000));
         if (world.hosts.contains(host) && !host.isMember() && World.now() < World.FAULTS_END) {
             add(emptied(host));
+            if (dice.oneIn(2)) {
+                World.sleep(dice.oneOf(1_500, 3_000));
+                world.nemesis.putBackOldDisk();
+            }
         }
     }
 
@@ -160,6 +162,7 @@ final class Operator {
         host.running()
                 .ifPresent(it -> {
                     world.timeline.note("SIGTERM to " + host);
+                    world.nemesis.disturbs(World.now());
                     it.stop(then);
                 });
     }

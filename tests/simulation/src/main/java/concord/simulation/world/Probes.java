@@ -36,9 +36,44 @@ public final class Probes {
 
     public static void starts(RaftServer.Division server) {
         Host host = Host.current();
+        if (host.wrong instanceof WrongDisk.Copy copy && copy.isBesideWitness()) {
+            world().timeline.fail(host + " starts from a copy, although a witness runs");
+        }
         host.id = server.getId().toString();
         host.running().ifPresent(it -> it.raft = server);
-        world().era.raft().starts(server, host.disk);
+        world().era.raft().starts(server, host.disk, !host.wasTouched);
+    }
+
+    /// Its log has been read.
+    public static void started(RaftServer.Division server) {
+        Host host = Host.current();
+        if (host.wrong instanceof WrongDisk.Damaged damaged && logEnd(server) < damaged.synced()) {
+            world().timeline
+                    .fail(
+                            "%s starts with a log up to %d, but had synced %d"
+                                    .formatted(host, logEnd(server), damaged.synced()));
+        }
+    }
+
+    private static long logEnd(RaftServer.Division server) {
+        return Math.max(
+                server.getRaftLog().getNextIndex() - 1, server.getRaftLog().getSnapshotIndex());
+    }
+
+    /// An earlier disk must get no new entry from a leader that can know.
+    private static void requireRightDisk(RaftServer.Division server) {
+        Host host = Host.current();
+        String leader = String.valueOf(server.getInfo().getLeaderId());
+        if (host.wrong instanceof WrongDisk.Predecessor(long committed)
+                && logEnd(server) > committed) {
+            world().timeline.fail(host + " takes entries that are meant for its successor");
+        } else if (host.wrong instanceof WrongDisk.Copy copy && logEnd(server) > copy.committed()) {
+            if (world().hosts.stream()
+                    .anyMatch(it -> it.hasDataOf(leader) && copy.witnesses().contains(it.disk))) {
+                world().timeline.fail(host + " runs on a copy, and follows the witness " + leader);
+            }
+            host.wrong = null;
+        }
     }
 
     public static void opens() {
@@ -46,11 +81,14 @@ public final class Probes {
     }
 
     public static void stands(RaftServer.Division server) {
-        world().era.raft().stands(server);
+        world().era.raft().stands(server, Host.current().disk);
     }
 
     public static void leads(Object role, RaftServer.Division server) {
         world().era.raft().leads(server);
+        if (Host.current().wrong instanceof WrongDisk.Copy) {
+            world().timeline.fail(Host.current() + " leads with a copy from the past");
+        }
         reached(Moment.LEADERSHIP);
     }
 
@@ -103,6 +141,7 @@ public final class Probes {
 
     public static void appended() {
         server().ifPresent(world().era.raft()::appended);
+        server().ifPresent(Probes::requireRightDisk);
     }
 
     public static void installsSnapshot(Object state, TermIndex last) {

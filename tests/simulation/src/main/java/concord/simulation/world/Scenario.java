@@ -53,6 +53,7 @@ final class Scenario {
             repair();
         }
         world.hosts.forEach(Host::supervise);
+        world.wrongDisks.tick();
         World.sleep(TICK_MILLIS);
     }
 
@@ -89,7 +90,9 @@ final class Scenario {
 
     private void awaitService() {
         for (List<String> waiting = waiting(); !waiting.isEmpty(); waiting = waiting()) {
-            if (!world.hasMajority()) {
+            if (!world.hasMajority()
+                    && world.hosts.stream()
+                            .noneMatch(it -> it.wrong instanceof WrongDisk.Damaged)) {
                 world.timeline.skip(
                         "liveness, since a change raced with the loss of a disk and no majority is left");
                 return;
@@ -117,10 +120,15 @@ final class Scenario {
 
     private boolean mustServe(Host host) {
         return world.kind == World.Kind.AUTOPILOT
+                || host.wrong instanceof WrongDisk.Wiped
+                || host.wrong instanceof WrongDisk.Damaged
                 || (world.hasFormed() ? host.isMember() : host.isFounder || host.hasOpened);
     }
 
     private String problem(Instance instance) {
+        if (instance.host.wrong instanceof WrongDisk.Wiped) {
+            return "runs without its files";
+        }
         return instance.member()
                 .map(member ->
                         problems.computeIfAbsent(

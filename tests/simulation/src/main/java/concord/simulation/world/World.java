@@ -38,6 +38,7 @@ final class World {
     final Sizes sizes;
     final Network network;
     final Nemesis nemesis;
+    final WrongDisks wrongDisks;
     final long syncNanos;
     final int thinkMillis;
     final boolean leavesOnStop;
@@ -79,6 +80,7 @@ final class World {
         this.discoveryLag = dice.oneOf(0, 0, 2_000, 10_000) * MILLI;
         this.era = new Era("first/", timeline);
         this.nemesis = new Nemesis(this, dice);
+        this.wrongDisks = new WrongDisks(this);
         int size = kind == Kind.SEATS ? 1 : dice.oneOf(1, 1, 2, 3, 3, 3, 3, 4, 5);
         configure(size);
         found(size);

@@ -1,0 +1,241 @@
+package concord.simulation.world;
+
+import concord.raft.server.Membership;
+import concord.simulation.RareState;
+import concord.simulation.disk.Damage;
+import concord.simulation.disk.Disk;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
+
+/// Gives one machine at a time a directory that is not what its member left: an earlier one, or a
+/// damaged one.
+///
+/// No design detects a copy from the past without a *witness*, a member that has met the original
+/// since. So a copy returns only if every other voter is one, or if one runs while the copy starts.
+final class WrongDisks {
+
+    /// Members that all run without faults for this long have met, and have stored that.
+    private static final long CALM_MILLIS = 2_500;
+
+    /// A copy of a member's disk.
+    private static final class Copy {
+        final Host host;
+        final Instance run;
+        final Disk original;
+        final Disk disk;
+        final long logEnd;
+        final boolean isOfSoleVoter;
+
+        /// The voters of all configurations from its own on.
+        final Set<String> voters = new HashSet<>();
+
+        final Set<Disk> witnesses = new HashSet<>();
+
+        /// Since when the cluster is calm, and the original has more than the copy.
+        long calmSince = Long.MAX_VALUE;
+
+        Copy(Host host, Instance run, RaftServer.Division raft) {
+            this.host = host;
+            this.run = run;
+            this.original = host.disk;
+            this.disk = original.copy();
+            this.logEnd = raft.getRaftLog().getNextIndex() - 1;
+            this.voters.addAll(Membership.names(raft.getRaftConf().getAllPeers()));
+            this.isOfSoleVoter =
+                    raft.getRaftConf().getCurrentPeers().size() == 1
+                            || raft.getRaftConf().getPreviousPeers().size() == 1;
+        }
+
+        boolean isBehind(Instance now) {
+            return !now.equals(run)
+                    || now.server()
+                            .filter(it -> it.getRaftLog().getLastCommittedIndex() > logEnd)
+                            .isPresent();
+        }
+    }
+
+    private final World world;
+    private final Dice dice;
+    private final List<Copy> copies = new ArrayList<>();
+
+    WrongDisks(World world) {
+        this.world = world;
+        this.dice = world.dice;
+    }
+
+    /// Copies the disk of a running member, which is then sometimes restarted.
+    void copy(Host host) {
+        host.running()
+                .filter(it -> host.isMember() && it.member().isPresent())
+                .ifPresent(run ->
+                        run.server()
+                                .ifPresent(raft -> {
+                                    copies.add(new Copy(host, run, raft));
+                                    if (dice.oneIn(2)) {
+                                        host.kill();
+                                    }
+                                    world.nemesis.rest(dice.oneOf(0, 5_000, 5_000));
+                                }));
+    }
+
+    /// Finds the witnesses. Called periodically.
+    void tick() {
+        copies.removeIf(it -> !it.host.disk.equals(it.original) || !world.hosts.contains(it.host));
+        for (Copy copy : copies) {
+            copy.voters.addAll(world.era.configurations().possibleVoters());
+            boolean isMet =
+                    isCalm()
+                            && world.era.configurations().isSteadyVoter(copy.host.id)
+                            && copy.host.running().filter(copy::isBehind).isPresent();
+            copy.calmSince = isMet ? Math.min(copy.calmSince, World.now()) : Long.MAX_VALUE;
+            if (World.now() - CALM_MILLIS * World.MILLI > copy.calmSince) {
+                others(copy.host).forEach(it -> copy.witnesses.add(it.disk));
+            }
+        }
+    }
+
+    private boolean isCalm() {
+        return world.nemesis.isCalm()
+                && world.hosts.stream().filter(Host::isMember).allMatch(Host::isReady);
+    }
+
+    private Stream<Host> others(Host host) {
+        return world.hosts.stream().filter(it -> !it.equals(host) && it.isMember());
+    }
+
+    private boolean areAllRight() {
+        return world.hosts.stream().allMatch(it -> it.wrong == null);
+    }
+
+    /// Puts back a copy, or the directory of a removed member of the same name.
+    void putBack() {
+        if (!areAllRight()) {
+            return;
+        }
+        Optional<Host> successor =
+                dice.anyOf(
+                        world.hosts.stream()
+                                .filter(it ->
+                                        it.predecessor != null
+                                                && it.isMember()
+                                                && world.canSpare(it)));
+        if (successor.isPresent() && successor.get().predecessor instanceof Disk earlier) {
+            world.timeline.reach(RareState.PREDECESSOR_RETURNED);
+            mount(successor.get(), earlier, new WrongDisk.Predecessor(committed()));
+        } else {
+            dice.anyOf(copies.stream().filter(it -> world.canSpare(it.host)))
+                    .filter(it -> it.host.disk.equals(it.original))
+                    .ifPresent(this::putBack);
+        }
+    }
+
+    private void putBack(Copy copy) {
+        boolean areAllWitnesses =
+                !copy.isOfSoleVoter
+                        && copy.voters.stream()
+                                .allMatch(id -> id.equals(copy.host.id) || isWitness(copy, id));
+        if (areAllWitnesses) {
+            world.timeline.reach(RareState.COPY_RETURNED);
+            mount(copy.host, copy.disk, new WrongDisk.Copy(committed(), copy.witnesses, false));
+        } else if (isCalm() && others(copy.host).anyMatch(it -> testifies(it, copy))) {
+            world.timeline.reach(RareState.COPY_RETURNED_BESIDE_A_WITNESS);
+            world.nemesis.rest(4_000);
+            mount(copy.host, copy.disk, new WrongDisk.Copy(committed(), copy.witnesses, true));
+            copy.host.hasMoved = true; // or a founder that began standalone would ask nobody
+        }
+    }
+
+    private boolean isWitness(Copy copy, String id) {
+        return world.hosts.stream()
+                .anyMatch(it -> it.hasDataOf(id) && copy.witnesses.contains(it.disk));
+    }
+
+    /// A leader also knows what the original has acknowledged.
+    private boolean testifies(Host other, Copy copy) {
+        return (world.kind != World.Kind.AUTOPILOT || world.discover().contains(other.address()))
+                && world.era.configurations().isSteadyVoter(copy.host.id)
+                && copy.voters.contains(copy.host.id)
+                && (copy.witnesses.contains(other.disk)
+                        || other.running()
+                                .filter(Instance::leads)
+                                .flatMap(Instance::server)
+                                .map(it -> it.getInfo().getFollowerMatchIndices())
+                                .filter(all -> LongStream.of(all).allMatch(it -> it > copy.logEnd))
+                                .isPresent());
+    }
+
+    private long committed() {
+        return world.era.raft().committedIndex();
+    }
+
+    private void mount(Host host, Disk disk, WrongDisk wrong) {
+        host.replaceDisk(disk, "an earlier disk");
+        host.wrong = wrong;
+        host.downUntil = 0;
+        if (dice.oneIn(2)) {
+            host.move();
+        }
+    }
+
+    /// Kills a member, and damages one of its files or puts back an earlier version of it.
+    void damage(Host host) {
+        Instance run = host.running().filter(it -> it.member().isPresent()).orElse(null);
+        if (run == null
+                || !areAllRight()
+                || (world.kind == World.Kind.AUTOPILOT && !world.canSpare(host))) {
+            return;
+        }
+        long synced = run.server().map(it -> it.getRaftLog().getFlushIndex()).orElse(-1L);
+        boolean isNeeded = !world.canSpare(host);
+        host.kill();
+        host.disk.flush();
+        host.wrong = new WrongDisk.Damaged(synced, isNeeded ? host.disk.copy() : null);
+        host.wasTouched = true;
+        copies.forEach(it -> it.witnesses.remove(host.disk));
+        Path file = anyFile(host);
+        Optional<Disk> earlier =
+                dice.anyOf(
+                        copies.stream()
+                                .filter(it -> it.original.equals(host.disk) && it.disk.has(file))
+                                .map(it -> it.disk));
+        if (earlier.isPresent() && dice.oneIn(2)) {
+            world.timeline.note(host + " gets an earlier " + file);
+            host.disk.provide(file, earlier.get().read(file));
+        } else {
+            Damage damage = dice.oneOf(List.of(Damage.values()));
+            world.timeline.note(damage + " at " + host + ": " + file);
+            damage.strike(host.disk, file, dice.random());
+        }
+    }
+
+    /// The log half of the time.
+    private Path anyFile(Host host) {
+        List<Path> files = host.disk.files(Host.DATA);
+        return dice.anyOf(files.stream().filter(it -> it.toString().contains("/log_")))
+                .filter(_ -> dice.oneIn(2))
+                .orElseGet(() -> dice.oneOf(files));
+    }
+
+    /// Deletes the files under a running member.
+    void wipe(Host host) {
+        if (areAllRight() && host.isReady() && world.canSpare(host)) {
+            world.timeline.note("the files of " + host + " are deleted");
+            host.wrong = new WrongDisk.Wiped();
+            host.disk.flush();
+            host.disk.files(Host.DATA).forEach(host.disk::unlink);
+        }
+    }
+
+    /// Forgets the disks of a cluster that is lost.
+    void forget() {
+        copies.clear();
+        world.hosts.forEach(it -> it.predecessor = null);
+    }
+}
