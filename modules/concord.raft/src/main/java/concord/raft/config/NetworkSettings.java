@@ -23,6 +23,7 @@ import concord.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -201,6 +202,23 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                 MemberDiscovery source = surroundings.discovery().orElseGet(CustomDiscovery::load);
                 yield new CustomDiscovery(source, settings, self.address(), LOG);
             }
+        };
+    }
+
+    /// The addresses that discovery gives now, for a member that does not run and so must not
+    /// announce itself.
+    ///
+    /// @throws Exception if the lookup fails; DNS gives no address instead
+    public Collection<Endpoint> lookUp(Surroundings surroundings) throws Exception {
+        return switch (settings.get(ClusterSettings.DISCOVERY)) {
+            case STATIC, DNS -> {
+                try (Discovery passive = discovery(surroundings)) {
+                    yield passive.endpoints();
+                }
+            }
+            case MULTICAST -> throw new IOException("multicast needs a running member");
+            case CUSTOM ->
+                    CustomDiscovery.find(surroundings.discovery().orElseGet(CustomDiscovery::load));
         };
     }
 

@@ -77,6 +77,11 @@ public final class CustomDiscovery implements Discovery {
         return found.getFirst().get();
     }
 
+    /// Looks the instances up once, without registering this one.
+    public static List<Endpoint> find(MemberDiscovery source) throws Exception {
+        return source.addresses().stream().map(it -> Endpoint.parse("the lookup", it)).toList();
+    }
+
     private void run(Duration interval) {
         try {
             do {
@@ -94,7 +99,7 @@ public final class CustomDiscovery implements Discovery {
         try {
             source.register(
                     settings, self.toString()); // first: of two that start, one sees the other
-            source.addresses().forEach(it -> found.add(Endpoint.parse("the lookup", it)));
+            found.addAll(find(source));
         } catch (Exception | Error e) { // the entry of a running member must be renewed
             if (!isFailing) {
                 log.log(Level.WARNING, "custom discovery failed and will be retried: " + e);

@@ -17,6 +17,7 @@ import concord.raft.disk.PartialLog;
 import concord.raft.disk.SingleMemberGroup;
 import concord.raft.disk.TailRepair;
 import concord.raft.message.ClusterId;
+import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
@@ -110,7 +111,7 @@ public final class ClusterRecovery {
             SurvivorProbe survivors =
                     new SurvivorProbe(links, settings.get(Settings.CLUSTER_NAME), old);
             Collection<Peer> peers = peers(members, network);
-            survivors.requireNone(peers);
+            survivors.requireNone(peers, discover(network));
             TermIndex last =
                     group.replay(machine, observer, new SkippedEntries(settings)::commands);
             machine.beginHistory(surroundings.wallClock().millis());
@@ -121,7 +122,8 @@ public final class ClusterRecovery {
             GroupReplacement replacement = new GroupReplacement(directory);
             try (Image image = machine.capture()) {
                 SingleMemberGroup.write(replacement.staged(fresh), network.self(), at, image);
-                survivors.requireNone(peers); // the replay may have taken a while
+                // The replay may have taken a while.
+                survivors.requireNone(peers, discover(network));
             } catch (IOException | RuntimeException e) {
                 replacement.discard();
                 throw e;
@@ -190,6 +192,30 @@ public final class ClusterRecovery {
         members.values().forEach(peer -> Peer.of(peer).ifPresent(peers::add));
         network.members().map(MemberList::peers).ifPresent(peers::addAll);
         return List.copyOf(peers);
+    }
+
+    /// The addresses to which members may have moved. An empty result is no better than a failure:
+    /// Java reports a name without addresses like a name server that is down, and a registry may
+    /// list nothing until this member registers.
+    private Collection<Endpoint> discover(NetworkSettings network) {
+        if (network.isStatic()) {
+            return List.of();
+        }
+        String why = "it gives no address";
+        try {
+            Collection<Endpoint> found = network.lookUp(surroundings);
+            if (!found.isEmpty()) {
+                return found;
+            }
+        } catch (Exception e) {
+            why = e.toString();
+        }
+        throw new ConcordException.ConditionFailed(
+                "cluster.discovery cannot tell whether members run at new addresses ("
+                        + why
+                        + "): a majority may still be alive. Repair the discovery. If you are sure that"
+                        + " no member runs, recover with cluster.discovery=static and cluster.members="
+                        + network.self());
     }
 
     private static ConcordException.OpenFailed neverInCluster(Path root) {

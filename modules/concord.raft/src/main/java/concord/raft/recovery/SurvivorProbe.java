@@ -6,7 +6,6 @@ import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import concord.raft.peer.PeerCall;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -14,11 +13,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
-/// Probes for surviving members of a cluster. Any reply blocks a recovery; silence proves nothing,
-/// and is left to the operator's judgement.
+/// Probes for surviving members of a cluster. A member's reply blocks a recovery; silence proves
+/// nothing, and is left to the operator's judgement.
 ///
 /// @param links the connections to use
 /// @param name `cluster.name`
@@ -28,42 +29,52 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
     private static final int CONNECT_LIMIT_MILLIS = 1_000;
 
-    /// Probes all peers concurrently.
+    /// Probes all addresses concurrently.
     ///
-    /// @throws ConcordException.ConditionFailed if one replies or an unidentified process listens
-    ///   at its address
-    void requireNone(Collection<Peer> peers) {
-        Map<Peer, CompletableFuture<byte[]>> calls = new LinkedHashMap<>();
-        for (Peer peer : peers) {
-            calls.put(peer, links.ask(peer.address(), PeerCall.HELLO, new byte[0], ASK_LIMIT));
-        }
-        calls.forEach((peer, call) -> {
+    /// @param peers the members, at their stored and listed addresses
+    /// @param discovered further addresses, which may belong to anything
+    /// @throws ConcordException.ConditionFailed if a member replies, or an unidentified process
+    ///   listens at a peer's address
+    void requireNone(Collection<Peer> peers, Collection<Endpoint> discovered) {
+        Map<Endpoint, CompletableFuture<Handshake>> calls = new LinkedHashMap<>();
+        Stream.concat(peers.stream().map(Peer::address), discovered.stream())
+                .distinct()
+                .forEach(address -> calls.put(address, Handshake.ask(links, address, ASK_LIMIT)));
+        calls.forEach((address, call) -> {
+            Optional<Peer> expected =
+                    peers.stream().filter(it -> it.address().equals(address)).findFirst();
             try {
-                judge(peer, Handshake.read(call.join()));
-            } catch (CompletionException | ConcordException.Damaged e) {
-                requireNoListener(peer, e.getCause() == null ? e : e.getCause());
+                Handshake answer = call.join();
+                boolean isPeer = peers.stream().anyMatch(it -> it.id().equals(answer.node()));
+                if (expected.isPresent() || isPeer || answer.isAdmitted()) {
+                    judge(address, answer, isPeer);
+                }
+            } catch (CompletionException e) {
+                if (listens(address)) {
+                    unidentified(address, expected, e.getCause() == null ? e : e.getCause());
+                }
             }
         });
     }
 
-    private void judge(Peer peer, Handshake answer) {
+    private void judge(Endpoint address, Handshake answer, boolean isPeer) {
         String id = cluster.toString();
         if (answer.cluster().equals(id) || answer.agreed().equals(id)) {
             throw new ConcordException.ConditionFailed(
                     "member "
                             + answer.node()
                             + " answers at "
-                            + peer.address()
+                            + address
                             + ": a majority may still be alive; start the remaining members and"
                             + " let the cluster continue. If too few remain, stop them all"
                             + " first");
         }
-        if (answer.isMember() && answer.name().equals(name) && answer.node().equals(peer.id())) {
+        if (answer.isMember() && answer.name().equals(name) && isPeer) {
             throw new ConcordException.ConditionFailed(
                     "member "
                             + answer.node()
                             + " answers at "
-                            + peer.address()
+                            + address
                             + " as a member of another cluster '"
                             + name
                             + "' ("
@@ -74,19 +85,21 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
         }
     }
 
-    /// A member that hangs, or whose TLS settings differ, is still alive.
-    private static void requireNoListener(Peer peer, Throwable why) {
-        if (listens(peer.address())) {
-            throw new ConcordException.ConditionFailed(
-                    "a process listens at "
-                            + peer.address()
-                            + ", where member "
-                            + peer.id()
-                            + " was, but does not identify itself ("
-                            + why.getMessage()
-                            + "): a majority may still be alive. Check raft.tls.* and cluster.secret, or stop that"
-                            + " process");
+    /// A member that hangs, or whose TLS settings differ, is still alive. Where none is expected,
+    /// the process may as well be a stranger.
+    private static void unidentified(Endpoint address, Optional<Peer> expected, Throwable why) {
+        String message =
+                "a process listens at "
+                        + address
+                        + expected.map(it -> ", where member " + it.id() + " was")
+                                .orElse(", which discovery gives")
+                        + ", but does not identify itself ("
+                        + why.getMessage()
+                        + "): a majority may still be alive. Check raft.tls.* and cluster.secret, or stop that process";
+        if (expected.isPresent()) {
+            throw new ConcordException.ConditionFailed(message);
         }
+        System.getLogger("concord.raft").log(System.Logger.Level.WARNING, message);
     }
 
     private static boolean listens(Endpoint address) {
