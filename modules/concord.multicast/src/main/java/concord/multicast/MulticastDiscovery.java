@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
@@ -44,6 +45,7 @@ final class MulticastDiscovery implements Discovery {
 
     private final String cluster;
     private final Peer self;
+    private final boolean announces;
     private final Surroundings surroundings;
     private final List<Signer> signers;
     private final MulticastLink link;
@@ -69,10 +71,12 @@ final class MulticastDiscovery implements Discovery {
             List<String> secrets,
             MulticastLink link,
             Selector selector,
+            boolean announces,
             Surroundings surroundings)
             throws IOException {
         this.cluster = cluster;
         this.self = self;
+        this.announces = announces;
         this.surroundings = surroundings;
         this.signers =
                 secrets.stream()
@@ -96,6 +100,32 @@ final class MulticastDiscovery implements Discovery {
             Peer self,
             List<String> secrets,
             Surroundings surroundings) {
+        return open(group, cluster, self, secrets, true, surroundings);
+    }
+
+    /// Implements [concord.raft.discovery.MulticastProvider#listen].
+    static Set<Endpoint> listen(
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            Surroundings surroundings)
+            throws InterruptedException {
+        // Under another name, so that a running copy of this member is heard too.
+        Peer listener = new Peer(UUID.randomUUID().toString(), self.address());
+        try (var discovery = open(group, cluster, listener, secrets, false, surroundings)) {
+            discovery.thread.join(DiscoveredMembers.SILENCE);
+            return discovery.isSettled() ? discovery.endpoints() : Set.of();
+        }
+    }
+
+    private static MulticastDiscovery open(
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            boolean announces,
+            Surroundings surroundings) {
         if (secrets.isEmpty()) {
             throw new ConcordException.InvalidRequest(
                     "cluster.discovery is multicast but cluster.secret is not set;"
@@ -106,8 +136,11 @@ final class MulticastDiscovery implements Discovery {
         try {
             MulticastDiscovery discovery =
                     new MulticastDiscovery(
-                            cluster, self, secrets, link, Selector.open(), surroundings);
-            discovery.start();
+                            cluster, self, secrets, link, Selector.open(), announces, surroundings);
+            if (announces) {
+                discovery.greet();
+            }
+            discovery.thread.start();
             return discovery;
         } catch (IOException e) {
             link.close();
@@ -129,7 +162,7 @@ final class MulticastDiscovery implements Discovery {
                         + " that begins with ff) and a port, such as 239.255.70.7:7007");
     }
 
-    private void start() {
+    private void greet() {
         if (!send()) {
             ConcordException.OpenFailed failure = link.noInterface();
             release();
@@ -141,7 +174,6 @@ final class MulticastDiscovery implements Discovery {
                         + self
                         + " through "
                         + link.interfaces().collect(Collectors.joining(", ")));
-        thread.start();
     }
 
     /// Announces this member once with each secret.
@@ -164,7 +196,7 @@ final class MulticastDiscovery implements Discovery {
     private void run() {
         try {
             long next = System.nanoTime() + INTERVAL.toNanos();
-            for (int round = 1; !closed; ) {
+            for (int round = 1; !closed && (announces || !isSettled()); ) {
                 long waitMillis = Duration.ofNanos(next - System.nanoTime()).toMillis();
                 selector.select(Math.max(1, waitMillis));
                 selector.selectedKeys().clear();
@@ -203,7 +235,7 @@ final class MulticastDiscovery implements Discovery {
             if (join) {
                 link.joinInterfaces();
             }
-            if (send()) {
+            if (!announces || send()) {
                 failing = false;
                 unbrokenRounds.updateAndGet(it -> Math.min(it + 1, ROUNDS_UNTIL_SETTLED));
             } else {

@@ -3,8 +3,10 @@ package concord.multicast;
 import concord.core.spi.Surroundings;
 import concord.raft.discovery.Discovery;
 import concord.raft.discovery.MulticastProvider;
+import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.util.List;
+import java.util.Set;
 
 /// Plugs multicast discovery into the Raft engine.
 public final class SignedMulticastProvider implements MulticastProvider {
@@ -20,5 +22,16 @@ public final class SignedMulticastProvider implements MulticastProvider {
             List<String> secrets,
             Surroundings surroundings) {
         return MulticastDiscovery.open(group, cluster, self, secrets, surroundings);
+    }
+
+    @Override
+    public Set<Endpoint> listen(
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            Surroundings surroundings)
+            throws InterruptedException {
+        return MulticastDiscovery.listen(group, cluster, self, secrets, surroundings);
     }
 }

@@ -74,6 +74,17 @@ class MulticastDiscoveryTest {
     }
 
     @Test
+    void aListenerHearsACopyOfItselfAndIsNotHeard() throws InterruptedException {
+        try (Discovery copy = open("n1", ONE, SECRET)) {
+            assertEquals(
+                    Set.of(ONE, TWO),
+                    MulticastDiscovery.listen(
+                            group(), "concord", new Peer("n1", TWO), List.of(SECRET), clock));
+            assertEquals(Set.of(ONE), copy.endpoints());
+        }
+    }
+
+    @Test
     void aMemberThatIsSilentIsForgottenAndFoundAgain() {
         try (Discovery one = open("n1", ONE, SECRET)) {
             try (Discovery two = open("n2", TWO, SECRET)) {

@@ -216,7 +216,14 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                     yield passive.endpoints();
                 }
             }
-            case MULTICAST -> throw new IOException("multicast needs a running member");
+            case MULTICAST ->
+                    MulticastProvider.load()
+                            .listen(
+                                    settings.get(ClusterSettings.MULTICAST_GROUP),
+                                    settings.get(Settings.CLUSTER_NAME),
+                                    self,
+                                    secrets(settings),
+                                    surroundings);
             case CUSTOM ->
                     CustomDiscovery.find(surroundings.discovery().orElseGet(CustomDiscovery::load));
         };

@@ -3,9 +3,11 @@ package concord.raft.discovery;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.spi.Surroundings;
+import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.Set;
 
 /// The service that the optional module `concord.multicast` provides.
 ///
@@ -46,4 +48,16 @@ public interface MulticastProvider {
             Peer self,
             List<String> secrets,
             Surroundings surroundings);
+
+    /// Listens until every running member has been heard, and announces nothing. The parameters and
+    /// failures are those of [#open].
+    ///
+    /// @return their addresses and that of `self`; empty if listening has failed
+    Set<Endpoint> listen(
+            String group,
+            String cluster,
+            Peer self,
+            List<String> secrets,
+            Surroundings surroundings)
+            throws InterruptedException;
 }
