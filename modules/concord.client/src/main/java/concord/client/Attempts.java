@@ -19,6 +19,9 @@ final class Attempts {
     /// The last failure that was more specific than a timeout.
     private @Nullable StatusRuntimeException telling;
 
+    /// The last refusal by another cluster.
+    private @Nullable StatusRuntimeException foreign;
+
     Attempts(Channels channels, Repeat repeat, Budget budget) {
         this.channels = channels;
         this.repeat = repeat;
@@ -27,7 +30,11 @@ final class Attempts {
 
     void add(StatusRuntimeException failure, SendTracer sent) {
         count++;
-        seen |= sent.mayHaveBeenSeen(failure.getStatus());
+        if (ClusterPin.isForeign(failure)) {
+            foreign = failure;
+        } else {
+            seen |= sent.mayHaveBeenSeen(failure.getStatus());
+        }
         last = failure;
         if (!isLate(failure)) {
             telling = failure;
@@ -62,6 +69,11 @@ final class Attempts {
             return repeat.write
                     ? ConcordException.Timeout.ofUnsentWrite(timeout)
                     : ConcordException.Timeout.ofRead(timeout);
+        }
+        if (foreign != null) {
+            return new ConcordException.Unavailable(
+                    Failures.message(foreign.getStatus()) + " (" + channels + ")" + outcome(),
+                    foreign);
         }
         if (count == 1 && Failures.isTold(failure.getTrailers())) {
             return Failures.of(failure.getStatus(), failure.getTrailers()); // reported by a server

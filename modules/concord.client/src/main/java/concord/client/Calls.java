@@ -128,6 +128,9 @@ final class Calls {
                 if (!Failures.isPassing(e.getStatus(), e.getTrailers()) && !past.isUnsure(e)) {
                     throw Failures.of(e.getStatus(), e.getTrailers());
                 }
+                if (ClusterPin.isForeign(e)) {
+                    channels.disconnect(number);
+                }
                 channels.leave(number);
                 past.add(e, sent);
             }

@@ -38,6 +38,7 @@ final class Channels implements AutoCloseable {
     private final List<Endpoint> endpoints;
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final AtomicInteger current = new AtomicInteger();
+    private final ClusterPin pin = new ClusterPin();
     private volatile boolean closed;
 
     /// @param authority the CA certificates to trust; if empty, Java's trust store
@@ -59,7 +60,7 @@ final class Channels implements AutoCloseable {
         }
     }
 
-    private static ManagedChannel channel(
+    private ManagedChannel channel(
             Endpoint endpoint, Optional<String> token, Optional<SslContext> tls, Traces traces) {
         var builder =
                 endpoint.hasUnderscore()
@@ -70,7 +71,7 @@ final class Channels implements AutoCloseable {
                 .keepAliveTimeout(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS)
                 .disableServiceConfigLookUp()
                 .disableRetry(); // Calls decides on retries
-        builder.intercept(traces);
+        builder.intercept(traces, pin);
         token.map(Channels::withToken).ifPresent(builder::intercept);
         if (endpoint.secure()) {
             builder.sslContext(tls.orElseThrow());
@@ -151,6 +152,11 @@ final class Channels implements AutoCloseable {
     /// Switches to the next server, unless another thread already has.
     void leave(int number) {
         current.compareAndSet(number, (number + 1) % channels.size());
+    }
+
+    /// Gives up the connection to a server. Its address may lead to another one next time.
+    void disconnect(int number) {
+        channels.get(number).enterIdle();
     }
 
     /// Whether the client is closed.

@@ -36,6 +36,9 @@ import java.util.regex.Pattern;
 /// and fails over to the next when a call fails. Reads and idempotent writes are then retried
 /// within their timeout; an idempotency key ensures that a retried write takes effect only once.
 /// Closing the client cancels calls in flight.
+///
+/// A client stays with the first cluster that answers it. If that is recovered or replaced, calls
+/// fail with [ConcordException.Unavailable], and the program needs a new client.
 public final class Client implements AutoCloseable {
 
     /// The default timeout of an operation.

@@ -3,6 +3,7 @@ package concord.client;
 import concord.core.Change;
 import concord.core.Changes;
 import concord.core.ConcordException;
+import concord.core.ErrorCode;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.proto.Ranges;
@@ -41,6 +42,9 @@ final class RemoteWatcher implements Watcher {
 
     private long askedNanos;
     private boolean answered;
+
+    /// The number of servers in a row that have not responded.
+    private int misses;
 
     /// The earliest time of the next attempt.
     private long pauseEndNanos;
@@ -143,6 +147,7 @@ final class RemoteWatcher implements Watcher {
             Optional<WatchResponse> message = from.next(patience(budget));
             if (message.isPresent()) {
                 answered = true;
+                misses = 0;
                 return take(message.get());
             }
             cut("the server closed the stream");
@@ -155,6 +160,9 @@ final class RemoteWatcher implements Watcher {
             if (!Failures.isPassing(e.getStatus(), e.getTrailers())) {
                 throw Failures.of(e.getStatus(), e.getTrailers());
             }
+            if (ClusterPin.isForeign(e)) {
+                leaveForeign(e);
+            }
             cut(Failures.message(e.getStatus()));
         } catch (TimeoutException e) {
             if (!answered && answerNanos() <= 0) {
@@ -164,6 +172,18 @@ final class RemoteWatcher implements Watcher {
             }
         }
         return null;
+    }
+
+    /// Ends the watch once the other servers have failed too, as after a recovery or a restore.
+    private void leaveForeign(StatusRuntimeException refusal) {
+        Channels channels = remote.calls().channels();
+        channels.disconnect(server);
+        if (misses >= channels.count()) {
+            throw ConcordException.reported(
+                    ErrorCode.COMPACTED,
+                    "the watch cannot resume: " + Failures.message(refusal.getStatus()),
+                    revision);
+        }
     }
 
     /// Limits the wait for a server's first response to the operation timeout.
@@ -208,6 +228,7 @@ final class RemoteWatcher implements Watcher {
                     Level.DEBUG,
                     () -> "resuming an interrupted watch from revision " + revision + ": " + why);
         } else {
+            misses++;
             pauseEndNanos = System.nanoTime() + PAUSE_NANOS;
         }
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Proxy implements AutoCloseable {
 
     private final ServerSocket listener;
-    private final URI target;
+    private volatile URI target;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong answered = new AtomicLong();
@@ -31,6 +31,11 @@ final class Proxy implements AutoCloseable {
 
     String address() {
         return "http://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    /// Leads new connections to another server.
+    void leadTo(String server) {
+        target = URI.create(server);
     }
 
     /// Ends all connections.
@@ -62,7 +67,8 @@ final class Proxy implements AutoCloseable {
                     here.close();
                     continue;
                 }
-                Socket there = new Socket(target.getHost(), target.getPort());
+                URI to = target;
+                Socket there = new Socket(to.getHost(), to.getPort());
                 here.setTcpNoDelay(true);
                 there.setTcpNoDelay(true);
                 open.add(here);

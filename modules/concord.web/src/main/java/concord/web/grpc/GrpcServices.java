@@ -85,7 +85,8 @@ public final class GrpcServices {
         helidon.join(); // two threads that initialize the same classes may deadlock
         try {
             onHelidon.addAll(ApplicationServices.of(concord, providers));
-            table.complete(new MethodTable(direct, onHelidon));
+            table.complete(
+                    new MethodTable(direct, onHelidon, () -> concord.cluster().identity().id()));
         } catch (RuntimeException | ServiceConfigurationError e) {
             throw new ConcordException.OpenFailed(
                     "a gRPC service of the application cannot be served: " + e.getMessage(), e);

@@ -77,10 +77,15 @@ final class Frames {
     }
 
     /// Adds the response headers.
-    Frames begin(String requestId) {
+    ///
+    /// @param cluster the cluster id, or empty to send none
+    Frames begin(String requestId, String cluster) {
         var block = new ByteArrayOutputStream(BEGIN.length + Frame.HEADER_BYTES + REQUEST_ID_BYTES);
         block.writeBytes(BEGIN);
         field(block, Refusal.REQUEST_ID, requestId);
+        if (!cluster.isEmpty()) {
+            field(block, ClusterCheck.KEY, cluster);
+        }
         return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
     }
 

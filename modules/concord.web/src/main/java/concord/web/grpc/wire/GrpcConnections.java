@@ -283,6 +283,7 @@ public final class GrpcConnections implements ServerConnectionSelector, Http2Sub
                             .exception();
                 }
                 CallHeaders.check(headers);
+                outgoing.tellCluster(ClusterCheck.check(headers, methods.cluster()));
                 var timeout = CallHeaders.timeout(headers);
                 TraceContext trace = seen.trace().isPresent() ? seen.trace() : parent;
                 MemoryBudget budget = GrpcConnections.this.room;

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// All gRPC services of a port, declared in one [GrpcRouting]. Dispatch, health and reflection read
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class MethodTable {
 
     private final Router router;
+    private final Supplier<String> cluster;
     private final Map<String, Method<?, ?>> methods = new HashMap<>();
     private final List<Descriptors.ServiceDescriptor> services = new ArrayList<>();
 
@@ -45,11 +47,19 @@ public final class MethodTable {
         }
     }
 
+    /// Creates the table of a port that tells no cluster id.
+    public MethodTable(List<Method<?, ?>> direct, List<HelidonService> onHelidon) {
+        this(direct, onHelidon, () -> "");
+    }
+
     /// @param direct the methods that need Concord's transport (ADR 18)
     /// @param onHelidon the services that Helidon runs
+    /// @param cluster gives the id of the cluster in which the calls take effect
     /// @throws IllegalArgumentException if a service does not match its proto file, or two have the
     ///   same name
-    public MethodTable(List<Method<?, ?>> direct, List<HelidonService> onHelidon) {
+    public MethodTable(
+            List<Method<?, ?>> direct, List<HelidonService> onHelidon, Supplier<String> cluster) {
+        this.cluster = cluster;
         GrpcRouting.Builder builder =
                 GrpcRouting.builder().config(Config.empty()).intercept(HelidonCall.INTERCEPTOR);
         onHelidon.forEach(it -> builder.service(it.service()));
@@ -144,6 +154,10 @@ public final class MethodTable {
     /// Returns the method at a request's path, if there is one.
     @Nullable Method<?, ?> find(String path) {
         return methods.get(path);
+    }
+
+    Supplier<String> cluster() {
+        return cluster;
     }
 
     /// Returns the routing in the form that Helidon's handler takes.

@@ -45,6 +45,7 @@ final class Outgoing {
     private final SendWindow window;
     private final Lock room;
     private final String requestId;
+    private String cluster = "";
     private boolean begun;
     private boolean withinMessage;
 
@@ -61,6 +62,11 @@ final class Outgoing {
         this.window = window;
         this.room = room;
         this.requestId = requestId;
+    }
+
+    /// Adds a cluster id to the response headers, unless it is empty.
+    void tellCluster(String id) {
+        cluster = id;
     }
 
     /// Sends a streamed message.
@@ -215,7 +221,7 @@ final class Outgoing {
         Frames frames = new Frames(streamId, dataBytes + OVERHEAD_BYTES);
         if (!begun) {
             begun = true;
-            frames.begin(requestId);
+            frames.begin(requestId, cluster);
         }
         return frames;
     }
