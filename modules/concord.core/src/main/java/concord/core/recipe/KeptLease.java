@@ -22,6 +22,9 @@ import java.util.function.Predicate;
 /// The lease is considered lost once no keep-alive has been acknowledged for the TTL, by the local
 /// clock alone. A partitioned holder therefore detects the loss before the lease expires. If the
 /// lease is revoked, or the store is restored without it, the next keep-alive detects that.
+///
+/// If only the wall clock says that the TTL has passed, the machine was suspended or the clock was
+/// stepped. An immediate keep-alive decides which, and the lease is lost unless that succeeds.
 public final class KeptLease implements AutoCloseable {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
@@ -32,6 +35,12 @@ public final class KeptLease implements AutoCloseable {
 
     private static final long SHORTEST_CALL_NANOS = 1_000_000;
     private static final long FIRST_RETRY_NANOS = 100_000_000;
+
+    /// The timeout of the calls that tell a step from a suspend.
+    private static final long CONFIRM_NANOS = 2_000_000_000;
+
+    /// Timers stand still in a suspend too, so the clocks are compared this often.
+    private static final long CHECK_NANOS = 1_000_000_000;
 
     private enum End {
         CLOSED,
@@ -44,8 +53,8 @@ public final class KeptLease implements AutoCloseable {
     private final long periodNanos;
     private final CompletableFuture<End> end = new CompletableFuture<>();
 
-    /// The [System#nanoTime] until which the lease cannot expire.
-    private volatile long keptUntil;
+    /// Runs since before the last successful grant or keep-alive was sent.
+    private volatile Stopwatch kept;
 
     private volatile Predicate<Store> required = store -> true;
     private volatile Future<?> renewal;
@@ -55,15 +64,15 @@ public final class KeptLease implements AutoCloseable {
 
     /// Starts to renew a lease.
     ///
-    /// @param asked a [System#nanoTime] before its grant was requested
-    KeptLease(Store store, long id, Duration ttl, long asked) {
+    /// @param asked started before its grant was requested
+    KeptLease(Store store, long id, Duration ttl, Stopwatch asked) {
         this.store = store;
         this.id = id;
         this.ttlNanos = Math.min(NANOSECONDS.convert(ttl), LONGEST_NANOS);
         this.periodNanos = ttlNanos / 3;
-        this.keptUntil = livesUntil(asked);
+        this.kept = asked;
         this.renewal = Background.after(left() / 3, this::renew);
-        this.expiry = Background.after(left(), this::expire);
+        this.expiry = Background.after(untilCheck(), this::expire);
         onEnd(() -> {
             renewal.cancel(false);
             expiry.cancel(false);
@@ -74,15 +83,15 @@ public final class KeptLease implements AutoCloseable {
     ///
     /// @param ttl how long the lease survives its last keep-alive
     public static KeptLease grant(Store store, Duration ttl) {
-        long asked = System.nanoTime();
+        Stopwatch asked = Stopwatch.start();
         Lease lease = store.leases().grant(ttl);
         return new KeptLease(store, lease.id(), lease.ttl(), asked);
     }
 
-    /// Returns the time until which a lease granted or renewed after `asked` is certain to be
-    /// valid.
-    private long livesUntil(long asked) {
-        return asked + ttlNanos - ttlNanos / CLOCK_MARGIN;
+    /// Returns how much longer the lease is certain to be valid, this long after a renewal was
+    /// sent.
+    private long leftAfter(long nanos) {
+        return Math.max(0, ttlNanos - ttlNanos / CLOCK_MARGIN - nanos);
     }
 
     /// Returns the lease id, for attaching keys.
@@ -91,12 +100,24 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /// Returns whether the lease cannot have expired and is not known to be gone. Once false, it
-    /// stays false.
+    /// stays false. After a suspend or a step of the wall clock, it asks the store first.
     public boolean isHeld() {
-        if (left() == 0) {
+        if (!end.isDone() && leftAfter(kept.mostNanos()) == 0 && (left() == 0 || !isConfirmed())) {
             lose(); // so that a late keep-alive cannot take this answer back
         }
         return !end.isDone();
+    }
+
+    private boolean isConfirmed() {
+        Stopwatch asked = Stopwatch.start(kept.wall());
+        boolean wasInterrupted = Thread.interrupted(); // that is no reason to lose the lease
+        try {
+            return isRenewed(asked, CONFIRM_NANOS) && leftAfter(asked.mostNanos()) > 0;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /// Registers an action to run on its own thread when the lease is lost, or immediately if it
@@ -128,38 +149,50 @@ public final class KeptLease implements AutoCloseable {
     }
 
     private void renew() {
-        long asked = System.nanoTime();
         if (!isHeld()) {
             return;
         }
-        long limit = Math.max(SHORTEST_CALL_NANOS, Math.min(periodNanos, left()));
-        long next = asked + periodNanos; // the time of slow calls is part of the period
+        Stopwatch asked = Stopwatch.start(kept.wall());
+        long pause =
+                isRenewed(asked, periodNanos)
+                        ? periodNanos - asked.leastNanos() // slow calls are part of the period
+                        : periodNanos / 4; // the lease may outlast the outage
+        if (isHeld()) {
+            renewal = Background.after(pause, this::renew);
+        }
+    }
+
+    /// Sends one keep-alive, and loses the lease if it is gone.
+    private boolean isRenewed(Stopwatch asked, long limitNanos) {
+        long limit = Math.max(SHORTEST_CALL_NANOS, Math.min(limitNanos, left()));
         try {
             Store hurried = store.timeout(Duration.ofNanos(limit));
             hurried.leases().keepAlive(id);
             if (required.test(hurried)) {
-                keptUntil = livesUntil(asked);
-            } else {
-                lose();
+                kept = asked;
+                return true;
             }
+            lose();
         } catch (ConcordException.NotFound e) {
             lose();
         } catch (ConcordException e) {
-            next = System.nanoTime() + periodNanos / 4; // the lease may outlast the outage
+            // the store may still have it
         }
-        if (isHeld()) {
-            renewal = Background.after(next - System.nanoTime(), this::renew);
-        }
+        return false;
     }
 
     private void expire() {
         if (isHeld()) {
-            expiry = Background.after(left(), this::expire);
+            expiry = Background.after(untilCheck(), this::expire);
         }
     }
 
+    private long untilCheck() {
+        return Math.min(CHECK_NANOS, leftAfter(kept.mostNanos()));
+    }
+
     private long left() {
-        return Math.max(0, keptUntil - System.nanoTime());
+        return leftAfter(kept.leastNanos());
     }
 
     /// Revokes the lease, which deletes its keys. Never throws: a failed revocation is retried in

@@ -108,7 +108,7 @@ final class QueueEntry implements AutoCloseable {
             StoreFacade member, Duration ttl, LongFunction<Put> ofLease) {
         long id = LEASE_IDS.nextLong(FIRST_LEASE_ID, 2 * FIRST_LEASE_ID);
         Put put = ofLease.apply(id);
-        long asked = System.nanoTime();
+        Stopwatch asked = Stopwatch.start();
         Written written =
                 member.handler().handle(new LeaseRequest.GrantAndPut(ttl, put), member.context());
         return new QueueEntry(
