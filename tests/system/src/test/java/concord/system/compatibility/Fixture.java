@@ -27,7 +27,7 @@ record Fixture(Path folder) {
 
     /// A stopped clock: leases, tokens and history are as young on any day as when they were
     /// written.
-    private static final Surroundings STOPPED_CLOCK =
+    static final Surroundings STOPPED_CLOCK =
             new Surroundings() {
                 @Override
                 public InstantSource wallClock() {

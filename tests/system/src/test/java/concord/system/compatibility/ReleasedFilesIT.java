@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Cluster;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.audit.AuditVerdict;
 import concord.image.Image;
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -30,7 +33,7 @@ class ReleasedFilesIT {
     static List<Path> releases() throws IOException {
         try (Stream<Path> files =
                 Files.list(Image.ROOT.resolve("tests/system/src/test/fixtures"))) {
-            return files.sorted().toList();
+            return files.filter(Files::isRegularFile).sorted().toList();
         }
     }
 
@@ -73,6 +76,33 @@ class ReleasedFilesIT {
             }
             AuditVerdict verdict = concord.access().audit().verify();
             assertTrue(verdict.holds(), verdict::toString);
+        }
+    }
+
+    /// The members get free ports, so they also move.
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theDirectoriesOfThreeMembersOpenAsTheirCluster(Path release) throws IOException {
+        unpack(release.resolveSibling("cluster").resolve(release.getFileName()));
+        List<Concord> members = new ClusterFixture(directory, FreePorts.find(3)).open(3);
+        try {
+            for (Concord member : members) {
+                assertEquals(expected("contents.txt"), Fixture.contents(member));
+            }
+            Concord added = members.getLast();
+            Await.until(
+                    "three members with one state",
+                    () -> {
+                        Cluster.StateHashes states = added.cluster().compareStates();
+                        assertTrue(states.agree(), states::toString);
+                        return states.hashes().size() == 3;
+                    });
+
+            // The write needs the vote of the member that was added.
+            members.getFirst().close();
+            added.store().put("after-the-upgrade", Value.of(true));
+        } finally {
+            members.forEach(Concord::close);
         }
     }
 
