@@ -9,8 +9,7 @@ import java.util.List;
 /// The image of a release: made from the repository's own history the first time that it is asked
 /// for, and kept below `target`.
 enum ReleasedImage {
-    V0_1_0("08d06504"),
-    V0_2_0("09e63870");
+    V0_3_0("d96bb46f");
 
     private final String commit;
 

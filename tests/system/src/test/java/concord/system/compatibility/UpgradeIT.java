@@ -2,6 +2,7 @@ package concord.system.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.client.Client;
 import concord.core.Concord;
@@ -16,7 +17,6 @@ import concord.core.recipe.Lock;
 import concord.image.HttpApi;
 import concord.image.Image;
 import concord.testkit.Await;
-import concord.testkit.ProcessCluster;
 import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -30,16 +30,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Three members of a release are upgraded one by one while callers write.
+/// Members of the last release and of this build run together while callers write.
 @Tag("long")
 @Tag("system")
 class UpgradeIT {
@@ -58,91 +60,132 @@ class UpgradeIT {
 
     @TempDir Path directory;
 
+    private Path old;
+
+    @BeforeEach
+    void buildTheLastRelease() throws Exception {
+        old = ReleasedImage.V0_3_0.concord();
+    }
+
     @ParameterizedTest(name = "TLS: {0}")
     @ValueSource(booleans = {false, true})
-    void nothingThatWasAcknowledgedIsLostAndNoMemberStops(boolean tls) throws Exception {
-        Path old = ReleasedImage.V0_1_0.concord();
-        try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, options(tls));
-                Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
-            progress(callers);
-
+    void fixedMembersAreUpgradedAndOneIsDowngraded(boolean tls) throws Exception {
+        try (MixedCluster cluster = new MixedCluster(directory, options(tls));
+                Callers callers = form(cluster)) {
             // An old member leads an upgraded one.
-            cluster.awaitLeader();
-            transfer(old, cluster, "n1");
-            upgrade(cluster, "n2");
+            settle(cluster, callers, "n1");
+            restart(cluster, "n2", Image.CONCORD);
             progress(callers);
 
             // The new one leads, and an old one that was down gets its snapshot.
-            transfer(old, cluster, "n2");
+            transfer(cluster, "n2");
             long last = applied(cluster, "n3");
-            cluster.stop("n3");
-            transfer(old, cluster, "n1");
-            transfer(old, cluster, "n2"); // a new term closes the segment, so it can be purged
+            assertEquals(0, cluster.stop("n3"));
+            transfer(cluster, "n1");
+            transfer(cluster, "n2"); // a new term closes the segment, so it can be purged
             Await.until(
                     () -> "the log of n2 to begin behind " + last,
                     Image.PATIENCE,
                     () -> {
                         outgrow(cluster);
-                        return firstEntry("n2") > last + 1;
+                        return firstEntry(cluster, "n2") > last + 1;
                     });
-            cluster.restart("n3", old);
+            cluster.start("n3", old);
             progress(callers);
-            upgrade(cluster, "n1");
+            restart(cluster, "n1", Image.CONCORD);
             progress(callers);
 
             // The last old member leads the upgraded ones.
-            transfer(Image.CONCORD, cluster, "n3");
-            progress(callers);
-            transfer(Image.CONCORD, cluster, "n1");
-            upgrade(cluster, "n3");
-            progress(callers);
+            settle(cluster, callers, "n3");
+            transfer(cluster, "n1");
+            restart(cluster, "n3", Image.CONCORD);
+            settle(cluster, callers, "n1");
 
-            // An upgraded leader stops cleanly under load.
-            String leader = cluster.awaitLeader();
-            assertEquals(0, cluster.stop(leader), "the exit code of the leader " + leader);
-            cluster.restart(leader, Image.CONCORD);
+            // The leader stops under load and is downgraded. It follows, leads, and is upgraded.
+            restart(cluster, "n1", old);
+            progress(callers);
+            settle(cluster, callers, "n1");
+            restart(cluster, "n1", Image.CONCORD);
             progress(callers);
 
             assertNothingIsLost(cluster, callers);
         }
     }
 
-    /// Each build leads while members of the other restart, leave, and join with or without a disk.
+    /// Each build leads while a member of the other leaves and returns.
     @Test
-    void theAutopilotTakesAClusterWithASecretThroughAnUpgrade() throws Exception {
-        Path old = ReleasedImage.V0_2_0.concord();
-        List<String> options = new ArrayList<>(OPTIONS);
-        options.add("--cluster-autopilot=true");
-        options.add("--cluster-leave-on-stop=true");
-        options.add("--cluster-secret=7c41e0b95ad2486f93b1");
-        try (ProcessCluster cluster = ProcessCluster.start(old, 3, directory, options);
-                Callers callers = new Callers(cluster.ids().stream().map(cluster::http).toList())) {
+    void theAutopilotUpgradesMembersThatKeepTheirDisks() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(directory, autopilot());
+                Callers callers = form(cluster)) {
             settle(cluster, callers, "n1");
-            upgrade(cluster, "n2");
-            settle(cluster, callers, "n1");
-            replace(cluster, "n3", Image.CONCORD);
+            restart(cluster, "n2", Image.CONCORD);
             settle(cluster, callers, "n2");
-
-            replace(cluster, "n3", old); // the rollout is taken back
-            settle(cluster, callers, "n2");
-            assertEquals(0, cluster.stop("n1"));
-            cluster.restart("n1", old);
+            restart(cluster, "n1", old);
             settle(cluster, callers, "n2");
 
             cluster.kill("n3"); // it keeps its seat
-            cluster.restart("n3", Image.CONCORD);
+            cluster.start("n3", Image.CONCORD);
             settle(cluster, callers, "n1");
-            upgrade(cluster, "n1");
+            restart(cluster, "n1", Image.CONCORD);
             settle(cluster, callers, "n1");
             assertNothingIsLost(cluster, callers);
         }
     }
 
-    /// The command of 0.2.0 runs that release's recipe; the embedded member takes a lock in one
-    /// round.
+    /// Each build leads while a member of the other joins. No disk of the first members is left.
+    @Test
+    void theAutopilotUpgradesMembersThatStartWithEmptyDisks() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(directory, autopilot());
+                Callers callers = form(cluster)) {
+            settle(cluster, callers, "n1");
+            restartEmpty(cluster, "n2", Image.CONCORD);
+            settle(cluster, callers, "n2");
+            restartEmpty(cluster, "n3", old); // as when a rollout is taken back
+            settle(cluster, callers, "n3");
+            restartEmpty(cluster, "n1", Image.CONCORD);
+            settle(cluster, callers, "n3");
+            restartEmpty(cluster, "n3", Image.CONCORD);
+            settle(cluster, callers, "n3");
+            assertNothingIsLost(cluster, callers);
+        }
+    }
+
+    /// Each leader takes in members of both builds. It gets the commands from the other build's
+    /// command line, through a follower of that build.
+    @Test
+    void membersAreAddedReplacedAndRemovedUnderEitherLeader() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(directory, OPTIONS);
+                Callers callers = form(cluster)) {
+            restart(cluster, "n2", Image.CONCORD);
+
+            settle(cluster, callers, "n1");
+            cluster.startNewcomer("n4", Image.CONCORD);
+            change(cluster, Image.CONCORD, "n2", "add", cluster.member("n4"));
+            cluster.startNewcomer("n5", old);
+            change(cluster, Image.CONCORD, "n2", "replace", "n3", cluster.member("n5"));
+            assertExitsAsRemoved(cluster, "n3");
+            change(cluster, Image.CONCORD, "n2", "remove", "n4");
+            assertExitsAsRemoved(cluster, "n4");
+            assertMembers(cluster, "n1", List.of("n1", "n2", "n5"));
+
+            settle(cluster, callers, "n2");
+            cluster.startNewcomer("n6", old);
+            change(cluster, old, "n1", "add", cluster.member("n6"));
+            cluster.startNewcomer("n7", Image.CONCORD);
+            change(cluster, old, "n1", "replace", "n5", cluster.member("n7"));
+            assertExitsAsRemoved(cluster, "n5");
+            change(cluster, old, "n1", "remove", "n6");
+            assertExitsAsRemoved(cluster, "n6");
+            assertMembers(cluster, "n2", List.of("n1", "n2", "n7"));
+
+            settle(cluster, callers, "n7");
+            assertNothingIsLost(cluster, callers);
+        }
+    }
+
+    /// The old command runs its release's recipe; the embedded member takes a lock in one round.
     @Test
     void locksOfTheLastReleaseAndOfThisBuildExcludeEachOther() throws Exception {
-        Path old = ReleasedImage.V0_2_0.concord();
         var settings = Map.of("http.port", "0", "metrics.port", "http");
         try (Concord member = Concord.inMemory(Settings.parse(settings))) {
             var environment = Map.of("CONCORD_ENDPOINT", member.serve().getFirst());
@@ -165,52 +208,121 @@ class UpgradeIT {
         }
     }
 
-    private void replace(ProcessCluster cluster, String id, Path build) throws IOException {
-        assertEquals(0, cluster.stop(id), id);
-        Files.move(directory.resolve(id), Files.createTempDirectory(directory, "gone").resolve(id));
-        cluster.restart(id, build);
+    /// Forms a cluster of the last release, and starts to write to it.
+    private Callers form(MixedCluster cluster) throws IOException {
+        cluster.form(old);
+        return new Callers(cluster.running().stream().map(cluster::http).toList());
     }
 
-    /// Waits until all three vote under this leader, and callers write.
-    private static void settle(ProcessCluster cluster, Callers callers, String leader) {
-        try (Client client = Client.connect(cluster.http(leader).toString())) {
+    private static void restart(MixedCluster cluster, String id, Path build) throws IOException {
+        assertEquals(0, cluster.stop(id), id);
+        cluster.start(id, build);
+    }
+
+    private void restartEmpty(MixedCluster cluster, String id, Path build) throws IOException {
+        assertEquals(0, cluster.stop(id), id);
+        setAside(cluster, id);
+        cluster.start(id, build);
+    }
+
+    /// Moves a member's files away, and returns their new place.
+    private Path setAside(MixedCluster cluster, String id) throws IOException {
+        Path aside = Files.createTempDirectory(directory, "aside").resolve(id);
+        return Files.move(cluster.machine(id), aside);
+    }
+
+    /// Sends a `cluster` command of a build to a member, again while the leader refuses it because
+    /// members lag under the load.
+    private void change(MixedCluster cluster, Path build, String through, String... arguments) {
+        var environment = Map.of("CONCORD_ENDPOINT", cluster.http(through).toString());
+        List<String> command = Stream.concat(Stream.of("cluster"), Stream.of(arguments)).toList();
+        Await.until(
+                "a healthy cluster for " + command,
+                () -> {
+                    try (ServerProcess process =
+                            ServerProcess.run(build, directory, environment, command)) {
+                        ServerProcess.End end = process.end();
+                        assertTrue(
+                                end.code() == 0 || end.err().contains("unhealthy cluster"),
+                                command + ": " + end);
+                        return end.code() == 0;
+                    }
+                });
+    }
+
+    /// Waits until three members vote under this leader, and callers write.
+    private static void settle(MixedCluster cluster, Callers callers, String leader) {
+        try (Client client = cluster.connect(leader)) {
             Await.until(
-                    () -> "three voters under " + leader + ": " + client.cluster().members(),
+                    () -> "three voters: " + client.cluster().members(),
                     Image.PATIENCE,
-                    () -> leadsThreeVoters(client));
+                    () -> succeeds(() -> hasThreeVoters(client.cluster().members())));
         }
+        transfer(cluster, leader);
         progress(callers);
     }
 
-    private static boolean leadsThreeVoters(Client client) {
+    private static boolean hasThreeVoters(List<Member> members) {
+        return members.size() == 3 && members.stream().noneMatch(it -> it.role() == Role.LEARNER);
+    }
+
+    private static void transfer(MixedCluster cluster, String to) {
+        try (Client client = cluster.connect(to)) {
+            Await.until(
+                    () -> to + " to lead:\n" + cluster.log(to),
+                    Image.PATIENCE,
+                    () ->
+                            succeeds(() -> {
+                                client.cluster().transfer(client.status().node());
+                                return client.status().role() == Role.LEADER;
+                            }));
+        }
+    }
+
+    private static boolean succeeds(BooleanSupplier call) {
         try {
-            List<Member> members = client.cluster().members();
-            if (members.size() != 3 || members.stream().anyMatch(it -> it.role() == Role.LEARNER)) {
-                return false;
-            }
-            client.cluster().transfer(client.status().node());
-            return true;
+            return call.getAsBoolean();
         } catch (ConcordException e) {
             IO.println("not settled yet: " + e);
             return false;
         }
     }
 
-    private static void assertNothingIsLost(ProcessCluster cluster, Callers callers)
+    private static void assertExitsAsRemoved(MixedCluster cluster, String id) {
+        cluster.awaitExit(id);
+        assertTrue(cluster.log(id).contains("was removed from cluster"), cluster.log(id));
+    }
+
+    private static void assertMembers(MixedCluster cluster, String leader, List<String> ids) {
+        try (Client client = cluster.connect(leader)) {
+            assertEquals(ids, client.cluster().members().stream().map(Member::id).toList());
+            assertEquals(Role.LEADER, client.status().role(), leader);
+        }
+    }
+
+    private static void assertNothingIsLost(MixedCluster cluster, Callers callers)
             throws InterruptedException {
         Set<String> written = new HashSet<>(callers.end());
         System.out.println("upgraded one by one: " + callers);
-        for (String id : cluster.ids()) {
-            try (Client client = Client.connect(cluster.http(id).toString());
+        for (String id : cluster.running()) {
+            try (Client client = cluster.connect(id);
                     Stream<Entry> entries = client.store().stream(Range.all().withoutValues())) {
                 Set<String> lost = new HashSet<>(written);
                 entries.forEach(entry -> lost.remove(entry.key().text().orElseThrow()));
                 assertEquals(Set.of(), lost, id);
             }
         }
-        for (String id : cluster.ids()) {
+        for (String id : cluster.running()) {
             assertEquals(0, cluster.stop(id), id);
         }
+    }
+
+    private static List<String> autopilot() {
+        List<String> options = new ArrayList<>(OPTIONS);
+        options.add("--cluster-autopilot=true");
+        options.add("--cluster-leave-on-stop=true");
+        options.add("--cluster-secret=7c41e0b95ad2486f93b1");
+        return options;
     }
 
     private List<String> options(boolean tls) {
@@ -225,19 +337,14 @@ class UpgradeIT {
     }
 
     /// Puts one key over and over: members keep as much log as their snapshot is large.
-    private static void outgrow(ProcessCluster cluster) {
+    private static void outgrow(MixedCluster cluster) {
         byte[] noise = new byte[200_000];
         new Random(1).nextBytes(noise);
-        try (Client client = Client.connect(cluster.http("n1").toString())) {
+        try (Client client = cluster.connect("n1")) {
             for (int i = 0; i < 20; i++) {
                 client.store().put("large", Value.raw(noise));
             }
         }
-    }
-
-    private static void upgrade(ProcessCluster cluster, String id) {
-        assertEquals(0, cluster.stop(id), id);
-        cluster.restart(id, Image.CONCORD);
     }
 
     /// Waits until callers of every kind have written more, with all members there.
@@ -247,25 +354,7 @@ class UpgradeIT {
                 () -> "writes: " + callers, Image.PATIENCE, () -> callers.count() > before + 200);
     }
 
-    /// Transfers leadership with the given version's command line.
-    private void transfer(Path concord, ProcessCluster cluster, String to) {
-        String any = cluster.http("n1").toString();
-        Await.until(
-                () -> to + " to lead",
-                Image.PATIENCE,
-                () -> {
-                    try (ServerProcess command =
-                            ServerProcess.run(
-                                    concord,
-                                    directory,
-                                    Map.of("CONCORD_ENDPOINT", any),
-                                    List.of("cluster", "transfer", to))) {
-                        return command.end().code() == 0 && cluster.awaitLeader().equals(to);
-                    }
-                });
-    }
-
-    private static long applied(ProcessCluster cluster, String id) {
+    private static long applied(MixedCluster cluster, String id) {
         URI member = cluster.http(id);
         try (HttpApi api = new HttpApi(member)) {
             Matcher index = APPLIED.matcher(api.status().body());
@@ -277,8 +366,8 @@ class UpgradeIT {
     }
 
     /// The index at which the log of a member begins.
-    private long firstEntry(String id) {
-        try (Stream<Path> files = Files.walk(directory.resolve(id).resolve("raft"))) {
+    private static long firstEntry(MixedCluster cluster, String id) {
+        try (Stream<Path> files = Files.walk(cluster.machine(id).resolve("data/raft"))) {
             return files.map(file -> FIRST_ENTRY.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
                     .mapToLong(name -> Long.parseLong(name.group(1)))

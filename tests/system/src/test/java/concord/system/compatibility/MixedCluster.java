@@ -1,0 +1,184 @@
+package concord.system.compatibility;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.client.Client;
+import concord.image.Image;
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
+import concord.testkit.ServerProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Server processes of any build. Unlike in a `ProcessCluster`, members can be added, and can start
+/// without becoming ready. A name keeps its ports.
+final class MixedCluster implements AutoCloseable {
+
+    static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
+
+    private record Ports(int http, int raft) {}
+
+    private final Path directory;
+    private final List<String> options;
+    private final Map<String, Ports> ports = new TreeMap<>();
+    private final Map<String, ServerProcess> running = new TreeMap<>();
+    private final HttpClient probes = HttpClient.newHttpClient();
+
+    MixedCluster(Path directory, List<String> options) {
+        this.directory = directory;
+        this.options = options;
+    }
+
+    /// Starts the founders and waits until they are ready.
+    void form(Path build) throws IOException {
+        for (String id : FOUNDERS) {
+            launch(id, build);
+        }
+        FOUNDERS.forEach(this::awaitReady);
+    }
+
+    /// Starts a member and waits until it is ready.
+    void start(String id, Path build) throws IOException {
+        launch(id, build);
+        awaitReady(id);
+    }
+
+    /// Starts a member with an empty directory, and waits until it can be added.
+    void startNewcomer(String id, Path build) throws IOException {
+        launch(id, build, "--cluster-join-only=true");
+        Await.until(
+                () -> id + " to wait:\n" + log(id),
+                Image.PATIENCE,
+                () -> log(id).contains("Waiting to be added"));
+    }
+
+    /// Starts a member without waiting for it.
+    void launch(String id, Path build, String... more) throws IOException {
+        String members =
+                Stream.concat(FOUNDERS.stream(), Stream.of(id))
+                        .distinct()
+                        .map(this::member)
+                        .collect(Collectors.joining(","));
+        List<String> command = new ArrayList<>(List.of(build.toString(), "start"));
+        command.add("--node-id=" + id);
+        command.add("--data-dir=" + machine(id).resolve("data"));
+        command.add("--http-port=" + ports(id).http());
+        command.add("--raft-host=127.0.0.1");
+        command.add("--raft-port=" + ports(id).raft());
+        command.add("--cluster-members=" + members);
+        command.addAll(options);
+        command.addAll(List.of(more));
+        Path log = Files.createDirectories(machine(id)).resolve("log");
+        ProcessBuilder process = ServerProcess.prepare(command).redirectErrorStream(true);
+        process.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        running.put(id, ServerProcess.start(process));
+    }
+
+    void awaitReady(String id) {
+        assertTrue(becomesReady(id), () -> id + " has exited:\n" + log(id));
+    }
+
+    /// Waits until a member is ready or has exited.
+    boolean becomesReady(String id) {
+        ServerProcess process = process(id);
+        Await.until(
+                () -> id + " to be ready:\n" + log(id),
+                Image.PATIENCE,
+                () -> !process.isAlive() || isReady(id));
+        return process.isAlive();
+    }
+
+    private boolean isReady(String id) {
+        URI ready = http(id).resolve("/api/v1/health/ready");
+        HttpRequest request = HttpRequest.newBuilder(ready).timeout(Duration.ofSeconds(2)).build();
+        try {
+            return probes.send(request, BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /// Sends SIGTERM, and returns the exit code.
+    int stop(String id) {
+        process(id).terminate();
+        return awaitExit(id);
+    }
+
+    void kill(String id) {
+        process(id).kill();
+        awaitExit(id);
+    }
+
+    /// Returns the exit code.
+    int awaitExit(String id) {
+        int code = process(id).end().code();
+        running.remove(id);
+        return code;
+    }
+
+    List<String> running() {
+        return List.copyOf(running.keySet());
+    }
+
+    /// The folder with a member's `data` and `log`.
+    Path machine(String id) {
+        return directory.resolve(id);
+    }
+
+    String log(String id) {
+        try {
+            return Files.readString(machine(id).resolve("log"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Returns `name@host:port`.
+    String member(String id) {
+        return id + "@127.0.0.1:" + ports(id).raft();
+    }
+
+    URI http(String id) {
+        return URI.create("http://127.0.0.1:" + ports(id).http());
+    }
+
+    Client connect(String id) {
+        return Client.connect(http(id).toString());
+    }
+
+    private Ports ports(String id) {
+        return ports.computeIfAbsent(
+                id,
+                _ -> {
+                    List<Integer> free = FreePorts.find(2);
+                    return new Ports(free.getFirst(), free.getLast());
+                });
+    }
+
+    private ServerProcess process(String id) {
+        return requireNonNull(running.get(id), id + " is not running");
+    }
+
+    @Override
+    public void close() {
+        running().forEach(this::kill);
+        probes.close();
+    }
+}
